@@ -1,30 +1,38 @@
 package io.trivet.cli;
 
-/** Shows the progress of partition moves on standard error: one changing line on a terminal, or else plain lines. */
-final class MoveProgressBar implements AutoCloseable {
+import java.io.PrintWriter;
+
+/** Shows the progress of partition moves: one changing line on a terminal, or else plain lines. */
+public final class MoveProgressBar implements AutoCloseable {
+
     private static final int WIDTH = 24;
 
-    private final StandardStreams streams;
+    private final String label;
+    private final PrintWriter out;
+    private final boolean isTerminal;
     private int total;
     private String shown = "";
 
-    MoveProgressBar(StandardStreams streams) {
-        this.streams = streams;
+    public MoveProgressBar(String label, PrintWriter out, boolean isTerminal) {
+        this.label = label;
+        this.out = out;
+        this.isTerminal = isTerminal;
     }
 
-    /**
-     * @param remaining at least 1 in the first call
-     * @param secondsLeft null if the cluster has no estimate
-     */
-    void update(int remaining, Integer secondsLeft) {
+    /** Rounds down, so that the bar is full only at the end. */
+    public static String draw(int done, int total) {
+        int filled = total == 0 ? WIDTH : WIDTH * done / total;
+        return "[" + "#".repeat(filled) + "-".repeat(WIDTH - filled) + "]";
+    }
+
+    /** @param secondsLeft null if the cluster has no estimate */
+    public void update(int remaining, Integer secondsLeft) {
         total = Math.max(total, remaining);
-        int filled = WIDTH * (total - remaining) / total;
-        String count = (total - remaining) + " of " + total + " partitions";
-        String estimate = secondsLeft == null ? "" : ", about " + secondsLeft + " s left";
-        show(
-                streams.errorIsTerminal()
-                        ? "[" + "#".repeat(filled) + "-".repeat(WIDTH - filled) + "] " + count + estimate
-                        : "Moved " + count + ".");
+        if (total > 0) {
+            String count = " " + (total - remaining) + " of " + total + " partitions";
+            String estimate = secondsLeft == null || remaining == 0 ? "" : ", about " + secondsLeft + " s left";
+            show(label + (isTerminal ? " " + draw(total - remaining, total) + count + estimate : count + "."));
+        }
     }
 
     /** Without a last line, a log would end with moves that seem unfinished, or would stay empty. */
@@ -33,24 +41,22 @@ final class MoveProgressBar implements AutoCloseable {
             update(0, null);
         } else {
             close();
-            streams.tell("No partitions are left to move.");
+            out.println("No partitions are left to move.");
         }
     }
 
     void show(String line) {
-        if (streams.errorIsTerminal()) {
-            streams.errorWriter()
-                    .append("\r" + " ".repeat(shown.length()) + "\r" + line)
-                    .flush();
+        if (isTerminal) {
+            out.append("\r" + " ".repeat(shown.length()) + "\r" + line).flush();
         } else if (!line.equals(shown)) {
-            streams.tell(line);
+            out.println(line);
         }
         shown = line;
     }
 
     @Override
     public void close() {
-        if (streams.errorIsTerminal()) {
+        if (isTerminal) {
             show("");
         }
     }

@@ -40,7 +40,7 @@ abstract class MovingCommand extends ClientCommand {
 
     private JsonObject awaitMoves(long mapVersion) {
         long deadline = System.nanoTime() + wait.toNanos();
-        try (MoveProgressBar bar = new MoveProgressBar(streams)) {
+        try (MoveProgressBar bar = new MoveProgressBar("Moved", streams.errorWriter(), streams.errorIsTerminal())) {
             do {
                 Optional<JsonObject> cluster =
                         fetchCluster(bar).filter(json -> json.getLong("map_version") >= mapVersion);

@@ -15,12 +15,13 @@ public final class UsageMessage {
 
     private UsageMessage() {}
 
-    public static String of(ParameterException wrong) {
+    static String of(ParameterException wrong) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
-        return explain(wrong, command) + "\nSee '" + command.qualifiedName() + " --help'.";
+        return explain(wrong) + "\nSee '" + command.qualifiedName() + " --help'.";
     }
 
-    private static String explain(ParameterException wrong, CommandSpec command) {
+    public static String explain(ParameterException wrong) {
+        CommandSpec command = wrong.getCommandLine().getCommandSpec();
         if (wrong instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             String word = unmatched.getUnmatched().get(0);

@@ -1,15 +1,14 @@
 package io.trivet.cli;
 
-import picocli.CommandLine.TypeConversionException;
-import io.trivet.certs.AtomicFiles;
-import io.trivet.auth.UsersFileException;
-import io.trivet.auth.UsersFileEditor;
 import io.trivet.auth.KeyPrefixes;
 import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.User;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UserRole;
+import io.trivet.auth.UsersFileEditor;
+import io.trivet.auth.UsersFileException;
+import io.trivet.certs.AtomicFiles;
 import io.trivet.core.data.Bytes;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,6 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code deploy/users}. A new token is alone on standard output, so that scripts can capture it. */
 @Command(
@@ -205,8 +205,7 @@ final class UsersCommand {
     }
 
     static final class TokenExpiry {
-        private static final String RULE =
-                "--expires must be a duration such as 90d, or a future date as YYYY-MM-DD";
+        private static final String RULE = "--expires must be a duration such as 90d, or a future date as YYYY-MM-DD";
 
         @Option(
                 names = "--expires",

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import picocli.CommandLine;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Runs the command, and checks its files with the authenticator that nodes use. */
 final class UsersCommandTest {

@@ -13,7 +13,11 @@ import java.util.UUID;
  * Exits a worker that cannot continue. The message tells the operator what to do, and the exit code tells a supervisor
  * whether a restart can help.
  */
-record WorkerExit(ProcessExit process) {
+public record WorkerExit(ProcessExit process) {
+
+    /** A local cluster looks for this text in the log, because the exit code does not tell the reason. */
+    public static final String REMOVED_MESSAGE = "this worker was removed from the cluster";
+
     void fatalError(Throwable cause) {
         process.exit(ProcessExit.NEEDS_OPERATOR, messageOf(cause));
     }
@@ -55,7 +59,7 @@ record WorkerExit(ProcessExit process) {
         }
         process.exit(
                 ProcessExit.NEEDS_OPERATOR,
-                "this worker was removed from the cluster. To add it as a new worker, start it with an empty"
+                REMOVED_MESSAGE + ". To add it as a new worker, start it with an empty"
                         + " database or with NEW_IDENTITY=" + identity + ", which erases the current database.");
         return true;
     }

@@ -1,12 +1,12 @@
 package io.trivet.auth;
 
-import java.util.Base64;
-import java.security.SecureRandom;
 import io.trivet.core.data.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
 
 /** The hash and the expiry of a token. Tokens are long and random, so the hash needs neither salt nor stretching. */

@@ -1,6 +1,5 @@
 package io.trivet.auth;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Changes the users file. Nodes see either its old or its new content, and concurrent commands lose no change. */
 public final class UsersFileEditor {
@@ -47,15 +47,18 @@ public final class UsersFileEditor {
         edit(entries -> {
             String name = entry.user().name();
             if (indexOf(entries, name) >= 0) {
-                throw new UsersFileException("The user '" + name + "' already exists. Use 'token' to add a token, or edit "
-                        + file + " to change permissions.");
+                throw new UsersFileException("The user '" + name
+                        + "' already exists. Use 'token' to add a token, or edit " + file + " to change permissions.");
             }
             entries.add(entry);
         });
     }
 
     public void addToken(String name, StoredToken token) {
-        update(name, entry -> entry.withTokens(Stream.concat(entry.tokens().stream(), Stream.of(token)).toList()));
+        update(
+                name,
+                entry -> entry.withTokens(
+                        Stream.concat(entry.tokens().stream(), Stream.of(token)).toList()));
     }
 
     public void revokeToken(String name, String id) {

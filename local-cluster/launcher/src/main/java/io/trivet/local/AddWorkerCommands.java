@@ -1,157 +1,188 @@
 package io.trivet.local;
 
-import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands {@code add} and {@code replace}, which both start workers with an empty database. */
 final class AddWorkerCommands {
-    private static final int MAX_ADDED_AT_ONCE = 9;
-    private static final String PORT_ADVICE =
-            "Stop that program, or move the cluster to other ports with 'down' and then 'up --port N'.";
+    private AddWorkerCommands() {}
 
-    private final CommandContext context;
-    private final ClusterDirectory directory;
-    private final Terminal terminal;
+    abstract static class StartsWorkers extends LocalCommand {
 
-    AddWorkerCommands(CommandContext context) {
-        this.context = context;
-        this.directory = context.directory();
-        this.terminal = context.terminal();
-    }
-
-    void add() {
-        if (!context.options().operands().isEmpty()) {
-            throw UserError.usage("'add' takes no names: workers are numbered automatically. Use -n to add several.");
-        }
-        int count = context.options().count();
-        if (count < 1 || count > MAX_ADDED_AT_ONCE) {
-            throw UserError.usage("You can add 1 to " + MAX_ADDED_AT_ONCE + " workers at a time, not " + count + ".");
-        }
-        directory.withLock(() -> add(count));
-    }
-
-    private void add(int count) {
-        ClusterSpec before = directory.readSpec();
-        if (!context.cluster(before).isAnyRunning()) {
-            throw new UserError("Cannot add a worker: the cluster in " + directory.path()
-                    + " is not running. Start it with " + context.hint("up -d") + ".");
-        }
-        ClusterSpec spec = before.with(before.workers().plus(count));
-        List<NodeSpec> added = spec.nodes().stream()
-                .filter(node -> !before.nodes().contains(node))
-                .toList();
-        directory.checkFreeSpace(count * ClusterDirectory.NEW_WORKER_MEGABYTES);
-        context.checkPortsFree(added, PORT_ADVICE);
-        context.cluster(spec).security().prepareCertificates(added);
-        directory.writeSpec(spec);
-        start(context.cluster(spec), added);
-        terminal.println("Added " + NodeSpec.joinNames(added, ", ")
-                + ". The cluster is rebalancing its data; check the progress with " + context.hint("status") + ".");
-        if (spec.withRaisedReplicas().replicas() > spec.replicas()) {
-            suggestControllerRestart(spec.withRaisedReplicas());
-        }
-    }
-
-    /** The restart is left to the user, because it interrupts the controllers' clients. */
-    private void suggestControllerRestart(ClusterSpec spec) {
-        String controllers = NodeSpec.joinNames(spec.controllerNodes(), " ");
-        terminal.println("Each key has only one replica, but there are now enough workers for " + spec.replicas()
-                + ". To create the other replicas, restart the controllers:");
-        terminal.println("  " + context.commandLine("kill " + controllers) + " && "
-                + context.commandLine("start " + controllers));
-    }
-
-    private void start(LocalCluster cluster, List<NodeSpec> workers) {
-        terminal.print("Starting:");
-        List<ManagedProcess> processes =
-                workers.stream().map(NodeSpec::name).map(cluster::process).toList();
-        try {
-            context.starter(cluster).startAndAwaitReady(processes);
-        } catch (RuntimeException e) {
-            terminal.printError(describeUnfinishedStart(cluster, workers));
-            throw e;
-        }
-    }
-
-    private String describeUnfinishedStart(LocalCluster cluster, List<NodeSpec> workers) {
-        List<NodeSpec> exited = workers.stream()
-                .filter(worker -> !cluster.process(worker.name()).isRunning())
-                .toList();
-        if (exited.isEmpty()) {
-            return "Still starting in the background: " + NodeSpec.joinNames(workers, ", ")
-                    + ". Check the progress with " + context.hint("status") + ".";
-        }
-        String names = NodeSpec.joinNames(exited, " ");
-        return names + " did not start. Retry with " + context.hint("start " + names) + ", or give up with "
-                + context.hint("remove " + names) + ".";
-    }
-
-    void replace() {
-        List<NodeSpec> workers = context.namedWorkers();
-        if (workers.size() != 1) {
-            throw UserError.usage("Replace workers one at a time. Two workers may hold the only replicas of a key.");
-        }
-        NodeSpec worker = workers.get(0);
-        ClusterApiClient api = context.apiClient();
-        ClusterOverview overview = api.fetchOverview();
-        awaitSafeToDelete(worker.name(), overview, api);
-        directory.withLock(() -> restartEmpty(worker));
-        if (!context.options().background()) {
-            int oldNumber = overview.worker(worker.name())
-                    .map(ClusterOverview.Worker::number)
-                    .orElse(-1);
-            awaitRefill(worker.name(), oldNumber, api);
-        }
-    }
-
-    /** Returns once the other workers hold all data, and fails if they cannot. */
-    private void awaitSafeToDelete(String name, ClusterOverview overview, ClusterApiClient api) {
-        if (overview.replicas() < 2) {
-            throw new UserError("Cannot replace " + name + ": it holds the only replica of its keys."
-                    + " Nothing was changed. Use 'add' and then 'remove " + name + "' instead.");
-        }
-        for (ClusterOverview.Worker other : overview.workers()) {
-            if (!other.name().equals(name) && !other.isRemoved() && !other.isUp()) {
-                throw new UserError("Cannot replace " + name + " while " + other.name() + " is not healthy ("
-                        + other.status() + "): the two may hold the only replicas of a key."
-                        + " Nothing was changed. Start or remove " + other.name() + ", then try again.");
+        final void start(LocalCluster cluster, List<NodeSpec> workers) {
+            terminal.print("Starting:");
+            List<ManagedProcess> processes =
+                    workers.stream().map(NodeSpec::name).map(cluster::process).toList();
+            try {
+                context.starter(cluster).startAndAwaitReady(processes);
+            } catch (RuntimeException e) {
+                terminal.printError(describeUnfinishedStart(cluster, workers));
+                throw e;
             }
         }
-        boolean isUp =
-                overview.worker(name).filter(ClusterOverview.Worker::isUp).isPresent();
-        new ProgressDisplay(context, api)
-                .await(
-                        "Waiting for replication:",
-                        now -> now.moving() + now.unavailable() + (isUp ? now.underReplicated() : 0),
-                        name + " was not replaced, because some partitions still lack replicas. Try again later.");
+
+        private String describeUnfinishedStart(LocalCluster cluster, List<NodeSpec> workers) {
+            List<NodeSpec> exited = workers.stream()
+                    .filter(worker -> !cluster.process(worker.name()).isRunning())
+                    .toList();
+            if (exited.isEmpty()) {
+                return "Still starting in the background: " + NodeSpec.joinNames(workers, ", ")
+                        + ". Check the progress with " + context.hint("status") + ".";
+            }
+            String names = NodeSpec.joinNames(exited, " ");
+            return names + " did not start. Retry with " + context.hint("start " + names) + ", or give up with "
+                    + context.hint("remove " + names) + ".";
+        }
     }
 
-    private void restartEmpty(NodeSpec worker) {
-        LocalCluster cluster = context.cluster();
-        cluster.security().prepareCertificates(List.of(worker));
-        cluster.stopWorker(worker.name());
-        directory.deleteWorker(worker);
-        ClusterSpec spec = directory.readSpec();
-        directory.writeSpec(spec.with(spec.workers().markReplaced(worker.number())));
-        terminal.println("Deleted the database of " + worker.name() + ".");
-        start(cluster, List.of(worker));
+    @Command(
+            name = "add",
+            customSynopsis = "add [-n N]",
+            description = {"Adds one worker, or N workers.", "Workers are numbered automatically."})
+    static final class Add extends StartsWorkers {
+
+        private static final int MAX_ADDED_AT_ONCE = 9;
+        private static final String PORT_ADVICE =
+                "Stop that program, or move the cluster to other ports with 'down' and then 'up --port N'.";
+
+        @Option(names = "-n", paramLabel = "N", description = "The number of new workers. Default: 1.")
+        int count = 1;
+
+        @Override
+        int run() {
+            if (count < 1 || count > MAX_ADDED_AT_ONCE) {
+                throw UserError.usage(
+                        "You can add 1 to " + MAX_ADDED_AT_ONCE + " workers at a time, not " + count + ".");
+            }
+            warnOfIgnoredSettings();
+            directory.withLock(this::add);
+            return 0;
+        }
+
+        private void add() {
+            ClusterSpec before = directory.readSpec();
+            if (!context.cluster(before).isAnyRunning()) {
+                throw new UserError("Cannot add a worker: the cluster in " + directory.path()
+                        + " is not running. Start it with " + context.hint("up -d") + ".");
+            }
+            ClusterSpec spec = before.with(before.workers().plus(count));
+            List<NodeSpec> added = spec.nodes().stream()
+                    .filter(node -> !before.nodes().contains(node))
+                    .toList();
+            directory.checkFreeSpace(count * ClusterDirectory.NEW_WORKER_MEGABYTES);
+            context.checkPortsFree(added, PORT_ADVICE);
+            context.cluster(spec).security().prepareCertificates(added);
+            directory.writeSpec(spec);
+            start(context.cluster(spec), added);
+            terminal.println("Added " + NodeSpec.joinNames(added, ", ")
+                    + ". The cluster is rebalancing its data; check the progress with " + context.hint("status") + ".");
+            if (spec.withRaisedReplicas().replicas() > spec.replicas()) {
+                suggestControllerRestart(spec.withRaisedReplicas());
+            }
+        }
+
+        /** The restart is left to the user, because it interrupts the controllers' clients. */
+        private void suggestControllerRestart(ClusterSpec spec) {
+            String controllers = NodeSpec.joinNames(spec.controllerNodes(), " ");
+            terminal.println("Each key has only one replica, but there are now enough workers for " + spec.replicas()
+                    + ". To create the other replicas, restart the controllers:");
+            terminal.println("  " + context.commandLine("kill " + controllers) + " && "
+                    + context.commandLine("start " + controllers));
+        }
     }
 
-    private void awaitRefill(String name, int oldNumber, ClusterApiClient api) {
-        new ProgressDisplay(context, api)
-                .await(
-                        "Copying:",
-                        now -> now.underReplicated() + now.remaining() + (hasRejoined(now, name, oldNumber) ? 0 : 1),
-                        "Copying data to " + name + " continues in the background. Check the progress with "
-                                + context.hint("status") + ".");
-        terminal.println("Replaced " + name + ". All partitions are fully replicated again.");
-    }
+    @Command(
+            name = "replace",
+            customSynopsis = "replace WORKER [-d]",
+            description = "Deletes a worker's database, and refills it from the other workers.")
+    static final class Replace extends StartsWorkers {
 
-    /** The replacement keeps the worker's name, but gets a higher number in the cluster map. */
-    private static boolean hasRejoined(ClusterOverview overview, String name, int oldNumber) {
-        return overview.worker(name)
-                .filter(worker -> worker.number() > oldNumber && worker.replicaCount() > 0)
-                .isPresent();
+        @Parameters(
+                arity = "1..*",
+                paramLabel = "WORKER",
+                hideParamSyntax = true,
+                description = "A worker, such as w2.")
+        private List<String> names;
+
+        @Option(names = "-d", description = "Lets the copying continue in the background.")
+        private boolean background;
+
+        @Override
+        int run() {
+            List<NodeSpec> workers = context.workers(names);
+            if (workers.size() != 1) {
+                throw UserError.usage(
+                        "Replace workers one at a time. Two workers may hold the only replicas of a key.");
+            }
+            NodeSpec worker = workers.get(0);
+            warnOfIgnoredSettings();
+            try (LocalClient client = LocalClient.of(context.cluster())) {
+                ClusterOverview overview = client.overview();
+                awaitSafeToDelete(worker.name(), overview, client);
+                directory.withLock(() -> restartEmpty(worker));
+                if (!background) {
+                    int oldNumber = overview.worker(worker.name())
+                            .map(ClusterOverview.Worker::number)
+                            .orElse(-1);
+                    awaitRefill(worker.name(), oldNumber, client);
+                }
+            }
+            return 0;
+        }
+
+        /** Returns once the other workers hold all data, and fails if they cannot. */
+        private void awaitSafeToDelete(String name, ClusterOverview overview, LocalClient client) {
+            if (overview.replicas() < 2) {
+                throw new UserError("Cannot replace " + name + ": it holds the only replica of its keys."
+                        + " Nothing was changed. Use 'add' and then 'remove " + name + "' instead.");
+            }
+            for (ClusterOverview.Worker other : overview.workers()) {
+                if (!other.name().equals(name) && !other.isRemoved() && !other.isUp()) {
+                    throw new UserError("Cannot replace " + name + " while " + other.name() + " is not healthy ("
+                            + other.status() + "): the two may hold the only replicas of a key."
+                            + " Nothing was changed. Start or remove " + other.name() + ", then try again.");
+                }
+            }
+            boolean isUp =
+                    overview.worker(name).filter(ClusterOverview.Worker::isUp).isPresent();
+            client.awaitMoves(
+                    context,
+                    "Replicating:",
+                    now -> now.moving() + now.unavailable() + (isUp ? now.underReplicated() : 0),
+                    LocalClient.MOVE_STALL_TIMEOUT,
+                    name + " was not replaced, because some partitions still lack replicas. Try again later.");
+        }
+
+        private void restartEmpty(NodeSpec worker) {
+            LocalCluster cluster = context.cluster();
+            cluster.security().prepareCertificates(List.of(worker));
+            cluster.stopWorker(worker.name());
+            directory.deleteWorker(worker);
+            ClusterSpec spec = directory.readSpec();
+            directory.writeSpec(spec.with(spec.workers().markReplaced(worker.number())));
+            terminal.println("Deleted the database of " + worker.name() + ".");
+            start(cluster, List.of(worker));
+        }
+
+        private void awaitRefill(String name, int oldNumber, LocalClient client) {
+            client.awaitMoves(
+                    context,
+                    "Copying:",
+                    now -> now.underReplicated() + now.remaining() + (hasRejoined(now, name, oldNumber) ? 0 : 1),
+                    LocalClient.MOVE_STALL_TIMEOUT,
+                    "Copying data to " + name + " continues in the background. Check the progress with "
+                            + context.hint("status") + ".");
+            terminal.println("Replaced " + name + ". All partitions are fully replicated again.");
+        }
+
+        /** The replacement keeps the worker's name, but gets a higher number in the cluster map. */
+        private static boolean hasRejoined(ClusterOverview overview, String name, int oldNumber) {
+            return overview.worker(name)
+                    .filter(worker -> worker.number() > oldNumber && worker.replicaCount() > 0)
+                    .isPresent();
+        }
     }
 }

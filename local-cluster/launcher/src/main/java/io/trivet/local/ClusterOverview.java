@@ -54,11 +54,16 @@ record ClusterOverview(JsonObject json) {
         return progress().getInteger("unavailable", 0);
     }
 
+    /** Returns null if the cluster has no estimate. */
+    Integer secondsLeft() {
+        return progress().getInteger("seconds_left");
+    }
+
     /** Returns a suffix such as ", 2.5 per second, about 3 s left", or an empty string if nothing is moving. */
     String describeRate() {
         double rate = progress().getDouble("done_per_second", 0.0);
         String text = rate > 0 ? ", %.1f per second".formatted(rate) : "";
-        return Optional.ofNullable(progress().getLong("seconds_left"))
+        return Optional.ofNullable(secondsLeft())
                 .filter(seconds -> seconds > 0)
                 .map(seconds -> text + ", about " + formatDuration(seconds) + " left")
                 .orElse(text);

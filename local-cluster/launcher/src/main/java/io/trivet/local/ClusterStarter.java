@@ -4,6 +4,7 @@ import io.trivet.local.ManagedProcess.Status;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
+import io.trivet.worker.WorkerExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +22,6 @@ import java.util.stream.Stream;
 
 /** Starts processes of a local cluster, and prints the name of each when it becomes ready. */
 final class ClusterStarter {
-    /** A worker logs this text and exits if the cluster has removed it. */
-    static final String REMOVED_MESSAGE = "this worker was removed from the cluster";
-
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
     private static final Duration SLOW_START_NOTICE = Duration.ofSeconds(20);
@@ -160,7 +158,7 @@ final class ClusterStarter {
     }
 
     private static boolean wasRemoved(ManagedProcess process) {
-        return logTail(process).contains(REMOVED_MESSAGE);
+        return logTail(process).contains(WorkerExit.REMOVED_MESSAGE);
     }
 
     static String logTail(ManagedProcess process) {

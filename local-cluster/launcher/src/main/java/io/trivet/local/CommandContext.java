@@ -4,17 +4,14 @@ import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
+import java.nio.file.Path;
 import java.util.List;
 
-/** Gives a running command access to its options, the terminal and the cluster. */
+/** Gives a running command access to the terminal and the cluster. */
 record CommandContext(
-        LocalOptions options,
-        String program,
-        Terminal terminal,
-        Cancellation cancellation,
-        NodeCommandLine nodeCommandLine) {
+        Path data, String program, Terminal terminal, Cancellation cancellation, NodeCommandLine nodeCommandLine) {
     ClusterDirectory directory() {
-        return ClusterDirectory.at(options.data().orElseGet(ClusterDirectory::defaultPath));
+        return ClusterDirectory.at(data);
     }
 
     /** Reads the spec on every call, because another command may have added or removed workers. */
@@ -26,17 +23,18 @@ record CommandContext(
         return new LocalCluster(directory(), spec, nodeCommandLine);
     }
 
-    ClusterApiClient apiClient() {
-        return new ClusterApiClient(cluster());
-    }
-
     ClusterStarter starter(LocalCluster cluster) {
         return new ClusterStarter(cluster, terminal, cancellation);
     }
 
+    /** Returns the start of a command line that addresses the same cluster. */
+    String commandPrefix() {
+        return program + (data.equals(ClusterDirectory.defaultPath()) ? "" : ClusterDirectory.dataOption(data));
+    }
+
     /** Returns a complete command line for this cluster, which the user can copy. */
     String commandLine(String arguments) {
-        return options.commandPrefix(program) + " " + arguments;
+        return commandPrefix() + " " + arguments;
     }
 
     /** Returns the {@link #commandLine} in quotes, for use within a sentence. */
@@ -44,8 +42,8 @@ record CommandContext(
         return "'" + commandLine(arguments) + "'";
     }
 
-    List<NodeSpec> namedWorkers() {
-        return options.names().stream().distinct().map(this::worker).toList();
+    List<NodeSpec> workers(List<String> names) {
+        return names.stream().distinct().map(this::worker).toList();
     }
 
     NodeSpec worker(String name) {

@@ -40,7 +40,7 @@ final class DisposableCluster implements AutoCloseable {
         this.nodes = cluster.nodes().stream()
                 .filter(node -> node.spec().isWorker() || spec.controllers() > 0)
                 .toList();
-        this.requests = new TestKitRequests(new ClusterApiClient(cluster, spec.token()), cancellation);
+        this.requests = new TestKitRequests(cluster.security(), nodes, spec.token(), cancellation);
     }
 
     /** Starts all nodes on copies of a cached database, and returns their addresses and log files by name. */
@@ -102,7 +102,7 @@ final class DisposableCluster implements AutoCloseable {
             } else {
                 starter().startAndAwaitReady(List.copyOf(nodes));
             }
-            requests.awaitHealthy(nodes.size());
+            requests.awaitHealthy();
         } catch (UserError e) {
             // The log files are about to be deleted. The message already has the log of a node that has exited.
             throw new UserError(e.getMessage()
@@ -143,8 +143,7 @@ final class DisposableCluster implements AutoCloseable {
         List<ManagedProcess> node = List.of(cluster.process(name));
         boolean othersRun = nodes.stream()
                 .filter(other -> other.spec().isWorker() && !other.name().equals(name))
-                .allMatch(other ->
-                        other.osProcess().filter(process -> !process.isPaused()).isPresent());
+                .allMatch(NodeProcess::canRespond);
         starter().startWithoutWaiting(node);
         if (othersRun) {
             starter().awaitReady(node);
@@ -161,7 +160,8 @@ final class DisposableCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (ports) {
+        try (ports;
+                requests) {
             LocalCluster.runInParallel(nodes.stream().map(node -> () -> destroy(node.name())));
             FileTrees.delete(directory.path());
         }

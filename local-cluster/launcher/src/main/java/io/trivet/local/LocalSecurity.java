@@ -1,25 +1,25 @@
 package io.trivet.local;
 
-import java.time.temporal.ChronoUnit;
-import java.io.Writer;
-import io.trivet.certs.AtomicFiles;
 import io.trivet.auth.OidcNames;
-import io.trivet.auth.User;
 import io.trivet.auth.StoredToken;
+import io.trivet.auth.User;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UserRole;
+import io.trivet.auth.UsersFileEditor;
+import io.trivet.certs.AtomicFiles;
 import io.trivet.certs.CertsCommand;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.UserError;
-import io.trivet.auth.UsersFileEditor;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,8 @@ final class LocalSecurity {
                     .setOut(new PrintWriter(Writer.nullWriter()))
                     .setErr(new PrintWriter(errors));
             if (certs.execute(arguments.toArray(String[]::new)) != 0) {
-                throw new UserError("Cannot create the certificates: " + errors.toString().strip());
+                throw new UserError(
+                        "Cannot create the certificates: " + errors.toString().strip());
             }
         }
     }
@@ -73,7 +74,8 @@ final class LocalSecurity {
             return;
         }
         String token = StoredToken.randomToken();
-        StoredToken stored = StoredToken.of(token, Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TOKEN_LIFETIME));
+        StoredToken stored = StoredToken.of(
+                token, Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TOKEN_LIFETIME));
         if (users.stream().anyMatch(entry -> entry.user().name().equals(OPERATOR))) {
             editor.addToken(OPERATOR, stored);
         } else {
@@ -122,6 +124,10 @@ final class LocalSecurity {
     /** Returns the authority's file and the token, if clients need them. */
     JsonObject clientCredentials() {
         return mode.usesHttps() ? JsonObject.of("ca", authorities.toString(), "token", readToken()) : new JsonObject();
+    }
+
+    UserError rejectedToken() {
+        return unusableToken("The cluster does not accept this command's token.");
     }
 
     UserError unusableToken(String reason) {

@@ -2,6 +2,8 @@ package io.trivet.local;
 
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,6 +76,39 @@ record NodeProcess(
         return osProcess()
                 .map(process -> process.isPaused() ? Status.PAUSED : probeReadiness())
                 .orElse(Status.DOWN);
+    }
+
+    boolean canRespond() {
+        return osProcess().filter(process -> !process.isPaused()).isPresent();
+    }
+
+    /**
+     * Asks only this node, and only once. The result is empty if the node has no answer now. The Java client would
+     * retry at other nodes, and takes longer to start.
+     *
+     * @param token replaces the token of the cluster's operator
+     */
+    Optional<JsonObject> probe(String path, Optional<String> token) {
+        if (!canRespond()) {
+            return Optional.empty();
+        }
+        try {
+            HttpURLConnection connection = security.access().open(spec.httpPort(), path, PROBE_TIMEOUT_MILLIS);
+            token.ifPresent(secret -> connection.setRequestProperty("Authorization", "Bearer " + secret));
+            if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+                throw security.rejectedToken();
+            }
+            try (InputStream body = connection.getInputStream()) {
+                return Optional.of(new JsonObject(Buffer.buffer(body.readAllBytes())));
+            }
+        } catch (IOException | DecodeException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the cluster as this node sees it. */
+    Optional<ClusterOverview> probeOverview(Optional<String> token) {
+        return probe("/v1/cluster", token).map(ClusterOverview::new);
     }
 
     private Status probeReadiness() {

@@ -1,68 +1,94 @@
 package io.trivet.local;
 
-import io.trivet.local.ClusterApiClient.Response;
-import io.trivet.local.tools.Terminal;
+import io.trivet.client.TrivetException;
 import io.trivet.local.tools.UserError;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The {@code recover} command, which makes partitions available again after a permanent loss of quorum. */
-final class RecoverCommand {
+@Command(
+        name = "recover",
+        customSynopsis = "recover --lost w1,w2",
+        description = "Restores service after too many workers are permanently lost. May lose data. Without --yes,"
+                + " only shows the risk.")
+final class RecoverCommand extends LocalCommand {
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
-    private final CommandContext context;
-    private final Terminal terminal;
-    private final ClusterApiClient api;
+    @Option(names = "--lost", split = ",", paramLabel = "WORKER", description = "The workers that are lost for good.")
+    private List<String> listed = new ArrayList<>();
 
-    RecoverCommand(CommandContext context) {
-        this.context = context;
-        this.terminal = context.terminal();
-        this.api = context.apiClient();
+    /** Lets {@code --lost w1, w2} work despite the space. */
+    @Parameters(hidden = true)
+    private List<String> further = new ArrayList<>();
+
+    @Option(names = "--yes", description = "Accepts the possible loss of data.")
+    boolean confirmed;
+
+    List<String> lost() {
+        List<String> names = Stream.concat(listed.stream(), further.stream())
+                .filter(name -> !name.isBlank())
+                .map(String::strip)
+                .distinct()
+                .toList();
+        if (names.isEmpty()) {
+            throw UserError.usage("'recover' needs the permanently lost workers, for example --lost w1,w2.");
+        }
+        return names;
     }
 
-    void recover() {
-        List<String> lost = context.options().lost();
+    @Override
+    int run() {
+        List<String> lost = lost();
         lost.forEach(this::checkNotRunning);
-        ClusterOverview overview = api.fetchOverview();
-        overview.outageReason().ifPresent(terminal::println);
-        JsonObject request = new JsonObject().put("lost", new JsonArray(lost));
-        if (!context.options().confirmed()) {
-            terminal.println(describeRisk(request));
-            throw new UserError("Nothing was changed. If the loss is permanent, confirm with "
-                    + context.hint("recover --lost " + String.join(",", lost) + " --yes") + ".");
+        try (LocalClient client = LocalClient.of(context.cluster())) {
+            ClusterOverview overview = client.overview();
+            overview.outageReason().ifPresent(terminal::println);
+            if (!confirmed) {
+                printRisk(client, lost);
+                throw new UserError("Nothing was changed. If the loss is permanent, confirm with "
+                        + context.hint("recover --lost " + String.join(",", lost) + " --yes") + ".");
+            }
+            recover(client, lost, overview.clusterId());
         }
-        request.put("confirm", overview.clusterId());
+        return 0;
+    }
+
+    /** The server refuses an unconfirmed request, and describes the possible loss. */
+    private void printRisk(LocalClient client, List<String> lost) {
+        try {
+            client.send(admin -> admin.recover(lost, null));
+        } catch (TrivetException refusal) {
+            if (!refusal.type().equals("not-confirmed")) {
+                throw refusal;
+            }
+            terminal.println(refusal.problem().getString("risk"));
+        }
+    }
+
+    private void recover(LocalClient client, List<String> lost, String clusterId) {
         AtomicLong mapVersion = new AtomicLong();
         // The lock keeps other commands from starting the lost workers before the spec marks them as removed.
-        context.directory().withLock(() -> mapVersion.set(removeLostWorkers(lost, request)));
+        directory.withLock(() -> {
+            mapVersion.set(client.send(admin -> admin.recover(lost, clusterId)));
+            directory.writeSpec(directory.readSpec().markRemoved(lost));
+        });
         String names = String.join(", ", lost);
         terminal.println("Removed " + names + " from the cluster.");
-        awaitAvailable(mapVersion.get());
+        client.awaitMoves(
+                context,
+                "Recovering:",
+                overview -> overview.remainingAsOf(mapVersion.get(), overview.unavailable()),
+                STALL_TIMEOUT,
+                "Some partitions are still unavailable. They recover once all surviving workers are up; "
+                        + context.hint("status") + " shows which are missing.");
         terminal.println("All partitions are available. " + names + " cannot rejoin with the old data."
                 + " Use 'remove' to delete that data, or 'replace' to rejoin with an empty database.");
-    }
-
-    /** The server rejects an unconfirmed request with a description of the possible data loss. */
-    private String describeRisk(JsonObject request) {
-        Response response = api.sendCommand("POST", "/v1/recover", Optional.of(request));
-        if (!response.isProblem("not-confirmed")) {
-            throw new UserError(response.detail());
-        }
-        // Drop the instructions for confirming over HTTP.
-        return response.detail().replaceFirst(" Nothing was changed\\..*", "");
-    }
-
-    /** Returns the version of the cluster map without the lost workers. */
-    private long removeLostWorkers(List<String> lost, JsonObject request) {
-        Response response =
-                api.sendCommand("POST", "/v1/recover", Optional.of(request)).requireAccepted();
-        ClusterDirectory directory = context.directory();
-        directory.writeSpec(directory.readSpec().markRemoved(lost));
-        return response.mapVersion();
     }
 
     private void checkNotRunning(String name) {
@@ -70,14 +96,5 @@ final class RecoverCommand {
             throw new UserError(name + " is still running, so it is not lost. Nothing was changed. Use 'remove " + name
                     + "' to take it out without data loss, or 'kill " + name + "' before you recover.");
         }
-    }
-
-    private void awaitAvailable(long mapVersion) {
-        new ProgressDisplay(context, api, STALL_TIMEOUT)
-                .await(
-                        "Recovering:",
-                        overview -> overview.remainingAsOf(mapVersion, overview.unavailable()),
-                        "Some partitions are still unavailable. They recover once all surviving workers are up; "
-                                + context.hint("status") + " shows which are missing.");
     }
 }

@@ -1,10 +1,12 @@
 package io.trivet.local;
 
+import io.trivet.cli.MoveProgressBar;
 import io.trivet.local.ManagedProcess.Status;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Prints the state of a local cluster, for {@code status} and after a start. */
 final class StatusReport {
@@ -17,7 +19,7 @@ final class StatusReport {
     }
 
     /** Lists the nodes of a cluster that has just started, and suggests first steps. */
-    void printWelcome(ClusterSpec spec) {
+    void printWelcome(ClusterSpec spec, boolean background) {
         terminal.println("\n\nThe cluster is ready.");
         List<NodeSpec> nodes = spec.withoutRemoved().nodes();
         for (NodeSpec node : nodes) {
@@ -29,7 +31,7 @@ final class StatusReport {
         terminal.print(security.describe());
         NodeSpec first = nodes.get(0);
         NodeSpec last = nodes.get(nodes.size() - 1);
-        String prefix = context.options().commandPrefix(context.program());
+        String prefix = context.commandPrefix();
         terminal.println("""
 
                 Open the console in your browser: %1$s
@@ -48,7 +50,7 @@ final class StatusReport {
                     """.formatted(prefix, last.name(), first.url(), security.curlCommand()));
         }
         terminal.println("List all commands: " + prefix + " help");
-        terminal.println("Stop the cluster:  " + (context.options().background() ? prefix + " down" : "press Ctrl-C"));
+        terminal.println("Stop the cluster:  " + (background ? prefix + " down" : "press Ctrl-C"));
     }
 
     /** Returns the exit code, which is 0 only if every process is ready. */
@@ -63,7 +65,10 @@ final class StatusReport {
             terminal.println(statusLine(processes.get(i), statuses.get(i)));
         }
         printRemovedWorkers(spec);
-        new ClusterApiClient(cluster).tryFetchOverview().ifPresent(this::printPartitions);
+        cluster.nodes().stream()
+                .flatMap(node -> node.probeOverview(Optional.empty()).stream())
+                .findFirst()
+                .ifPresent(this::printPartitions);
         return statuses.stream().allMatch(Status::isReady) ? 0 : UserError.EXIT_FAILED;
     }
 
@@ -86,8 +91,9 @@ final class StatusReport {
 
     private void printPartitions(ClusterOverview overview) {
         if (overview.remaining() > 0) {
-            String bar = ProgressDisplay.bar(overview.partitions() - overview.remaining(), overview.partitions());
-            terminal.println("\nRebalancing: " + bar + " partitions in place, " + overview.moving() + " moving"
+            int inPlace = overview.partitions() - overview.remaining();
+            terminal.println("\nRebalancing: " + MoveProgressBar.draw(inPlace, overview.partitions()) + " " + inPlace
+                    + " of " + overview.partitions() + " partitions in place, " + overview.moving() + " moving"
                     + overview.describeRate());
         }
         printPartitionCount(overview.underReplicated(), "under-replicated");

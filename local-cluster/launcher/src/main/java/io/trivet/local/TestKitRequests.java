@@ -1,85 +1,120 @@
 package io.trivet.local;
 
+import io.trivet.client.Batch;
+import io.trivet.client.KeyValue;
+import io.trivet.client.ListOptions;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetException;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
-import io.vertx.core.json.JsonArray;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The HTTP requests of the test kit. Each is repeated for a while, because a test may just have caused a fault. */
-record TestKitRequests(ClusterApiClient api, Cancellation cancellation) {
+/** The requests of the test kit. Each is repeated for a while, because a test may just have caused a fault. */
+final class TestKitRequests implements AutoCloseable {
+
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final int PAGE_KEYS = 1_000;
 
-    String leaderOf(String key) {
-        String path = "/v1/mapping?key="
-                + URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "%20");
-        return await(
-                "The key '" + key + "' has no leader",
-                () -> api.fetchFromEachNode(path).findFirst().map(json -> json.getString("leader")));
+    private final LocalSecurity security;
+    private final List<NodeProcess> nodes;
+    private final Optional<String> token;
+    private final Cancellation cancellation;
+
+    /** Starts at its first use, so that it does not compete with the nodes for the processor while they start. */
+    private LocalClient client;
+
+    TestKitRequests(
+            LocalSecurity security, List<NodeProcess> nodes, Optional<String> token, Cancellation cancellation) {
+        this.security = security;
+        this.nodes = nodes;
+        this.token = token;
+        this.cancellation = cancellation;
     }
 
     /** A list makes every partition elect its leader at once. An idle partition would wait for two seconds. */
-    void electLeaders(ManagedProcess onlyNode) {
+    void electLeaders(NodeProcess onlyNode) {
         await(
                 onlyNode.name() + " does not serve requests",
                 () -> onlyNode.isRunning()
-                        ? api.fetchFromEachNode("/v1/kv?limit=1&timeout=200ms").findFirst()
+                        ? onlyNode.probe("/v1/kv?limit=1&timeout=200ms", token)
                         : Optional.of(new JsonObject()));
     }
 
-    /** Waits until the given number of nodes see all workers up and all partitions available. */
-    void awaitHealthy(int nodes) {
+    /** Waits until every node sees all workers up and all partitions available. */
+    void awaitHealthy() {
         await(
                 "Some nodes still miss a worker or a partition",
-                () -> Optional.of(countHealthyViews()).filter(views -> views == nodes));
+                () -> Optional.of(nodes).filter(all -> all.stream().allMatch(this::seesHealthyCluster)));
     }
 
-    private long countHealthyViews() {
-        return api.fetchFromEachNode("/v1/cluster")
-                .map(ClusterOverview::new)
+    private boolean seesHealthyCluster(NodeProcess node) {
+        return node.probeOverview(token)
                 .filter(view ->
                         view.unavailable() == 0 && view.workers().stream().allMatch(ClusterOverview.Worker::isUp))
-                .count();
+                .isPresent();
+    }
+
+    String leaderOf(String key) {
+        return await(
+                "The key '" + key + "' has no leader",
+                () -> Optional.ofNullable(
+                        call(trivet -> trivet.admin().mapping(key)).getString("leader")));
     }
 
     void deleteAllKeys() {
         await(
                 "Keys are left, perhaps because a client still writes,",
-                () -> deleteOnePage().filter(found -> found == 0));
+                () -> Optional.of(deleteOnePage()).filter(found -> found == 0));
     }
 
-    /** Returns the number of keys that were found, or nothing if the keys cannot be listed now. */
-    private Optional<Integer> deleteOnePage() {
-        ClusterApiClient.Response page = api.sendCommand("GET", "/v1/kv?limit=1000");
-        if (page.isRetryable()) {
-            return Optional.empty();
+    /** Returns the number of keys that were found. If a delete fails, its key is on the next page again. */
+    private int deleteOnePage() {
+        List<KeyValue> keys = call(trivet ->
+                        trivet.list("", new ListOptions().setLimit(PAGE_KEYS).setValues(false)))
+                .entries();
+        call(trivet -> {
+            Batch batch = trivet.batch();
+            keys.forEach(entry -> batch.delete(entry.key()));
+            return batch.execute();
+        });
+        return keys.size();
+    }
+
+    private <T> T call(Function<TrivetClient, Future<T>> call) {
+        if (client == null) {
+            client = new LocalClient(security, nodes, token);
         }
-        JsonArray keys = Optional.ofNullable(page.json().getJsonArray("keys"))
-                .orElseThrow(() -> new UserError("Cannot list the keys: " + page.detail()));
-        JsonArray operations = new JsonArray();
-        keys.forEach(
-                entry -> operations.add(JsonObject.of("op", "delete", "key", ((JsonObject) entry).getString("key"))));
-        if (!operations.isEmpty()) {
-            // If a delete fails, its key is on the next page again.
-            api.sendCommand("POST", "/v1/batch", Optional.of(JsonObject.of("operations", operations)));
-        }
-        return Optional.of(keys.size());
+        return client.call(call);
     }
 
     private <T> T await(String failure, Supplier<Optional<T>> attempt) {
         long startNanos = System.nanoTime();
+        String reason = "";
         while (System.nanoTime() - startNanos < TIMEOUT.toNanos()) {
-            Optional<T> result = attempt.get();
-            if (result.isPresent()) {
-                return result.get();
+            try {
+                Optional<T> result = attempt.get();
+                if (result.isPresent()) {
+                    return result.get();
+                }
+            } catch (TrivetException failed) {
+                reason = " " + failed.getMessage();
             }
             cancellation.sleep(POLL_INTERVAL);
         }
-        throw new UserError(failure + " after " + TIMEOUT.toSeconds() + " s.");
+        throw new UserError(failure + " after " + TIMEOUT.toSeconds() + " s." + reason);
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.trivet.local;
 
+import io.trivet.auth.UsersFileException;
+import io.trivet.cli.CliRuntime;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
@@ -36,6 +38,7 @@ public final class TestKitServer {
 
     /** The only argument is a cache directory for this version of Trivet. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        CliRuntime.configureLibraries();
         new TestKitServer().run(new DirectoryCache(Path.of(arguments[0])));
     }
 
@@ -75,7 +78,7 @@ public final class TestKitServer {
         JsonObject reply = new JsonObject();
         try {
             reply.put("result", action.call());
-        } catch (UserError | PostgresException e) {
+        } catch (UserError | PostgresException | UsersFileException e) {
             reply.put("error", e.getMessage());
         } catch (Exception e) {
             reply.put("error", e.toString());

@@ -126,12 +126,13 @@ class AddRemoveWorkersIT {
                 "c1",
                 overviews(
                         overview(w1, w2),
+                        overview(w1, w2).put("progress", progress(2, 0, 2, 0)),
                         overview(w1, w2).put("progress", progress(1, 0, 1, 0)),
                         overview(w1, w2),
                         overview(w1, w2),
                         copying,
                         overview(w1, worker("w2", 7, "UP", 4))));
-        String output = cli.assertResult(0, "Waiting for replication:", cli.run("replace", "w2"));
+        String output = cli.assertResult(0, "Replicating:", cli.run("replace", "w2"));
         assertTrue(output.contains("Copying:") && output.contains("Replaced w2"), output);
         assertNotEquals(
                 password, cli.cluster().postgresOf("w2").orElseThrow().access().password());

@@ -39,10 +39,4 @@ class ClusterDirectoryTest {
         clusterDirectory.withLock(() -> assertFalse(clusterDirectory.tryWithLock(() -> fail("two at a time"))));
         assertTrue(clusterDirectory.tryWithLock(() -> {}));
     }
-
-    @Test
-    void appearsVerbatimInTheHelp() {
-        String help = LocalOptions.help("deploy/local", Path.of("/home/me@work/trivet"));
-        assertTrue(help.contains("(default: /home/me@work/trivet)"), help);
-    }
 }

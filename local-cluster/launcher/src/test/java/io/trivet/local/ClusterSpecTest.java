@@ -118,11 +118,4 @@ class ClusterSpecTest {
         assertEquals(new JsonArray().add("w4").add("w5").add("w6"), settings.getJsonArray("MAP_VOTERS"));
         assertEquals(3, settings.getInteger("REPLICAS"));
     }
-
-    @Test
-    void progressBarIsFullOnlyAtTheEnd() {
-        assertEquals("[" + "-".repeat(30) + "] 0 of 128", ProgressDisplay.bar(0, 128));
-        assertEquals("[" + "#".repeat(29) + "-] 127 of 128", ProgressDisplay.bar(127, 128));
-        assertEquals("[" + "#".repeat(30) + "] 128 of 128", ProgressDisplay.bar(128, 128));
-    }
 }

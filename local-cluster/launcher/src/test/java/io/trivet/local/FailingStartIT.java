@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
 import java.io.IOException;
@@ -23,8 +22,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that a failed or interrupted start explains the cause and leaves nothing running. */
 class FailingStartIT {
     private static final int INTERRUPTED = 130;
-    private static final Path WORKER_EXIT_SOURCE =
-            TestRun.ROOT.resolve("worker-verticle/src/main/java/io/trivet/worker/WorkerExit.java");
 
     private static void assertPrinted(LocalCliFixture cli, String expected) {
         String output = cli.takeOutput();
@@ -43,9 +40,6 @@ class FailingStartIT {
     /** The worker exits at every start, and the remove command needs the rest of the cluster to be running. */
     @Test
     void skipsAWorkerThatTheClusterHasRemoved() throws IOException {
-        assertTrue(
-                Files.readString(WORKER_EXIT_SOURCE).contains(ClusterStarter.REMOVED_MESSAGE),
-                "a real worker logs this");
         try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.Removed.class, 2)) {
             cli.assertResult(0, "remove w2'.", cli.up("-d"));
             assertFalse(cli.cluster().process("pg2").isRunning());

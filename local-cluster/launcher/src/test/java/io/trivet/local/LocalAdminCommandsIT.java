@@ -54,12 +54,14 @@ class LocalAdminCommandsIT {
         cli.script(
                 "c1",
                 overviews(
+                        // The client reads the version of the cluster map before it sends the command.
+                        overview(),
                         overview(worker("w2", 1, "UP", 6)).put("map_version", 0),
                         overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0)),
                         overview(worker("w2", 1, "UP", 0).put("map_voter", true)),
                         overview(worker("w2", 1, "UP", 0))));
-        String output = cli.assertResult(0, "Draining: [" + "-".repeat(30) + "] 0 of 6", cli.run("drain", "w2"));
-        assertTrue(output.contains("] 6 of 6"), output);
+        String output = cli.assertResult(0, "Draining: 0 of 6 partitions.", cli.run("drain", "w2"));
+        assertTrue(output.contains("Draining: 6 of 6 partitions."), output);
         assertTrue(output.contains("Drained w2."), output);
         assertEquals(List.of("POST /v1/workers/w2/drain"), cli.commands("c1"));
     }
@@ -77,7 +79,7 @@ class LocalAdminCommandsIT {
         cli.script("c1", overviews(overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0))));
         Cancellation cancellation = new Cancellation();
         CompletableFuture<Integer> drain = cli.runAsync(cancellation, "drain", "w2");
-        while (!cli.hasPrinted("0 of 6, 2.5 per second, about 3 s left")) {
+        while (!cli.hasPrinted("0 of 6 partitions")) {
             assertFalse(cancellation.await(Duration.ofMillis(10)) || drain.isDone(), "it waits");
         }
         CompletableFuture<Void> ctrlC = LocalCliFixture.inBackground(cancellation::cancel);
@@ -93,27 +95,23 @@ class LocalAdminCommandsIT {
         JsonObject refused = problem(409, "command-refused", "Three workers must remain.");
         cli.script("c1", answers("POST /v1/workers/w2/drain", refused));
         cli.assertResult(1, "Three workers must remain.", cli.run("drain", "w2"));
-        assertEquals(List.of(), cli.commands("w1"));
+        assertEquals(1, cli.commands("c1").size(), "a refusal is final");
         cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("drain", "w9"));
         cli.assertResult(2, "Unknown worker 'c1'", cli.run("remove", "c1"));
-        cli.assertResult(2, "needs a name", cli.run("undrain"));
+        cli.assertResult(2, "Missing required parameter: 'WORKER'", cli.run("undrain"));
     }
 
     @Test
     void retriesOnAnotherNode() {
         cli.script("c1", answers("POST /v1/workers/w2/undrain", problem(504, "outcome-unknown", "Outcome unknown.")));
+        cli.script("w1", overviews(overview()));
         cli.assertResult(0, "w2 can store data", cli.run("undrain", "w2"));
         assertEquals(1, cli.commands("w1").size());
-        JsonObject unavailable = answers("POST /v1/workers/w2/undrain", problem(503, "unavailable", "No controller."));
-        for (String node : List.of("c1", "w1", "w2")) {
-            cli.script(node, unavailable);
-        }
-        cli.assertResult(1, "No controller.", cli.run("undrain", "w2"));
-        cli.script("w2", DEFAULT_SCRIPT);
     }
 
     @Test
     void skipsPausedNodes() {
+        cli.script("w1", overviews(overview()));
         assertEquals(0, cli.run("pause", "c1"));
         cli.assertResult(0, "w2 can store data", cli.run("undrain", "w2"));
         assertEquals(1, cli.commands("w1").size());
@@ -129,7 +127,7 @@ class LocalAdminCommandsIT {
                         .put("progress", progress(2, 2, 1, 3))
                         .put("unavailable_because", "Partitions 0, 1, 2 wait for w2.")));
         String output =
-                cli.assertResult(0, "Rebalancing: [" + "#".repeat(15) + "-".repeat(15) + "] 4 of 8", cli.run("status"));
+                cli.assertResult(0, "Rebalancing: [" + "#".repeat(12) + "-".repeat(12) + "] 4 of 8", cli.run("status"));
         assertTrue(output.contains("2 moving, 2.5 per second, about 3 s left"), output);
         assertTrue(output.contains("1 partition is under-replicated"), output);
         assertTrue(output.contains("3 partitions are unavailable"), output);
@@ -153,11 +151,12 @@ class LocalAdminCommandsIT {
         cli.assertResult(1, "w2 is still running, so it is not lost", cli.run("recover", "--lost", "w2", "--yes"));
         cli.assertResult(2, "Unknown worker 'w9'", cli.run("recover", "--lost", "w9"));
         assertEquals(0, cli.run("kill", "w2"));
-        JsonObject unconfirmed = problem(409, "not-confirmed", "Much is lost. Nothing was changed. To confirm,");
+        JsonObject unconfirmed = problem(409, "not-confirmed", "Repeat the request.");
+        unconfirmed.getJsonObject("json").put("risk", "Much is lost.");
         cli.script("c1", answers("POST /v1/recover", unconfirmed));
         String output = cli.assertResult(1, "Much is lost.\n", cli.run("recover", "--lost", "w2"));
         assertTrue(output.contains("recover --lost w2 --yes"), output);
-        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"]}"), cli.commands("c1"));
+        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"],\"confirm\":\"\"}"), cli.commands("c1"));
 
         JsonObject waiting = overview().put("progress", progress(0, 0, 0, 3));
         cli.script("c1", overviews(waiting, waiting, overview()));

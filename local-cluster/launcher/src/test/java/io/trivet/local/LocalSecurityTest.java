@@ -39,8 +39,7 @@ class LocalSecurityTest {
     }
 
     private static ClusterSpec restart(ClusterSpec spec, String... arguments) {
-        return ClusterSpec.fromJson(spec.toJson())
-                .with(LocalOptions.parse(List.of(arguments)).overrides());
+        return ClusterSpec.fromJson(spec.toJson()).with(LocalCommandLineTest.overrides(arguments));
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 /**
  * A stub node that gives scripted responses and records admin commands. Tests PUT the script to {@code /script}. Its
  * {@code overviews} are served in order, and the last one repeats. Its {@code answers} map a method and path to a
- * {@code code} and {@code json}.
+ * {@code code} and {@code json}. The client calls any node, so a worker without a script refuses all requests.
  */
 public final class ScriptedStubNode extends StubNodeVerticle {
     private static final JsonObject ACCEPTED =
@@ -18,6 +18,7 @@ public final class ScriptedStubNode extends StubNodeVerticle {
     private final JsonArray commands = new JsonArray();
     private JsonArray overviews = new JsonArray().add(overview());
     private JsonObject answers = new JsonObject();
+    private boolean hasScript;
 
     /** Returns the overview of a healthy, balanced cluster. */
     static JsonObject overview(JsonObject... workers) {
@@ -69,7 +70,12 @@ public final class ScriptedStubNode extends StubNodeVerticle {
 
     @Override
     void answer(HttpServerRequest request) {
-        if (request.path().equals("/v1/cluster")) {
+        boolean serves = hasScript || config().getString("NAME").startsWith("c");
+        if (request.path().equals("/v1/routing")) {
+            request.response().setStatusCode(404).end();
+        } else if (request.path().startsWith("/v1/") && !serves) {
+            respond(request, problem(503, "unavailable", "This stub has no script."));
+        } else if (request.path().equals("/v1/cluster")) {
             request.response().end(nextOverview());
         } else if (request.path().equals("/script")) {
             request.body().onSuccess(body -> request.response().end(script(request.method(), body)));
@@ -93,6 +99,7 @@ public final class ScriptedStubNode extends StubNodeVerticle {
             JsonObject script = body.toJsonObject();
             overviews = script.getJsonArray("overviews", new JsonArray().add(overview()));
             answers = script.getJsonObject("answers", new JsonObject());
+            hasScript = !script.isEmpty();
             commands.clear();
         }
         return new JsonObject().put("commands", commands).toBuffer();
@@ -101,7 +108,10 @@ public final class ScriptedStubNode extends StubNodeVerticle {
     private void handleCommand(HttpServerRequest request, Buffer body) {
         String command = request.method() + " " + request.path();
         commands.add((command + " " + body).strip());
-        JsonObject answer = answers.getJsonObject(command, ACCEPTED);
+        respond(request, answers.getJsonObject(command, ACCEPTED));
+    }
+
+    private static void respond(HttpServerRequest request, JsonObject answer) {
         request.response()
                 .setStatusCode(answer.getInteger("code"))
                 .end(answer.getJsonObject("json").toBuffer());

@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.worker.WorkerExit;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;
@@ -35,7 +36,7 @@ public class StubNodeVerticle extends VerticleBase {
         @Override
         public Future<?> start() {
             if (config().getString("NAME").equals("w2")) {
-                System.err.println(ClusterStarter.REMOVED_MESSAGE);
+                System.err.println(WorkerExit.REMOVED_MESSAGE);
                 Runtime.getRuntime().halt(3);
             }
             return super.start();

@@ -1,11 +1,13 @@
 package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the parsing of arguments, which needs no cluster. */
 class CliUsageTest {
@@ -16,6 +18,7 @@ class CliUsageTest {
         set a b | Unknown command 'set'. Did you mean 'put'?
         incr a | Unknown command 'incr'. Did you mean 'increment'?
         stauts | Unknown command 'stauts'. Did you mean 'status'?
+        --load-balancer local up | 'local' must be the first argument.
         frobnicate | Unknown command 'frobnicate'.
         put a 1 --tll=1h | Unknown option '--tll'. Did you mean '--ttl'?
         increment n 1.5 | Invalid value for AMOUNT: '1.5' is not a 64-bit integer.
@@ -26,6 +29,13 @@ class CliUsageTest {
         String err =
                 CliRun.of("http://127.0.0.1:1", "", new byte[0], line).exits(2).err();
         assertEquals(message, err.substring(0, err.indexOf("\nSee '")).replace('\n', ' '));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get", "server", "local", "users", "certs"})
+    void theHelpListsEveryKindOfCommand(String command) {
+        String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "--help").out();
+        assertTrue(help.contains("\n  " + command + " "), help);
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.TestRun;
 import io.trivet.auth.StoredToken;
+import io.trivet.fixture.TestRun;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.vertx.core.json.JsonObject;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class SecurityIT {
     private static final HostShell SHELL = new HostShell(Map.of(), UnretriedLoad.TIMEOUT);
-    private static final String TRIVET = TestRun.INSTALLATION.resolve("bin/trivet").toString();
+    private static final String TRIVET =
+            TestRun.INSTALLATION.resolve("bin/trivet").toString();
     private static final String EARLY_KEY = "/v1/kv/shop/early";
     private static final List<String> DATA_REQUESTS = List.of(
             "GET " + EARLY_KEY,
@@ -124,7 +125,12 @@ class SecurityIT {
     private void renewCertificates() {
         List<BigInteger> before = nodes.stream().map(SecuredNode::storedSerial).toList();
         SHELL.run(
-                TRIVET, "certs", "renew", "--new-keys", "--out", data.resolve("certs").toString());
+                TRIVET,
+                "certs",
+                "renew",
+                "--new-keys",
+                "--out",
+                data.resolve("certs").toString());
         for (SecuredNode node : nodes) {
             assertFalse(before.contains(node.storedSerial()), "the certificate was not renewed");
             awaitStoredCertificate(node);

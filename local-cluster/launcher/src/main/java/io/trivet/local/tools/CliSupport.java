@@ -55,7 +55,7 @@ public final class CliSupport {
     }
 
     /** Shells do not expand a tilde that follows the equals sign of an option. */
-    private static String expandTilde(String value) {
+    public static String expandTilde(String value) {
         return value.startsWith("~/")
                 ? System.getenv().getOrDefault("HOME", System.getProperty("user.home")) + value.substring(1)
                 : value;

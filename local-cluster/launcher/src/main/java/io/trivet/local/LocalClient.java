@@ -1,0 +1,132 @@
+package io.trivet.local;
+
+import io.trivet.cli.CliRuntime;
+import io.trivet.cli.MoveProgressBar;
+import io.trivet.client.TrivetAdmin;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.trivet.client.TrivetException;
+import io.trivet.local.tools.Terminal;
+import io.trivet.local.tools.UserError;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/** Blocking calls of the Java client, with the addresses and the credentials of a local cluster. */
+final class LocalClient implements AutoCloseable {
+
+    /** Allows for a failover of the controller. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Generous, because copying one large partition shows no progress until it is done. */
+    static final Duration MOVE_STALL_TIMEOUT = Duration.ofMinutes(10);
+
+    private final LocalSecurity security;
+    private final CliRuntime runtime;
+    private final TrivetClient client;
+
+    /** @param token replaces the token of the cluster's operator */
+    LocalClient(LocalSecurity security, List<NodeProcess> nodes, Optional<String> token) {
+        this.security = security;
+        JsonObject credentials = security.clientCredentials();
+        TrivetClientOptions options = new TrivetClientOptions()
+                .setAddresses(nodes.stream().map(NodeProcess::address).toList())
+                .setTimeout(TIMEOUT)
+                .setCaPath(credentials.getString("ca"))
+                .setToken(token.orElse(credentials.getString("token")));
+        this.runtime = CliRuntime.start();
+        try {
+            this.client = TrivetClient.create(runtime.vertx(), options);
+        } catch (IllegalArgumentException invalid) {
+            runtime.close();
+            throw security.unusableToken("Cannot use the cluster's credentials. " + invalid.getMessage());
+        }
+    }
+
+    /** Leaves out paused nodes, because requests to them would only time out. */
+    static LocalClient of(LocalCluster cluster) {
+        List<NodeProcess> nodes =
+                cluster.nodes().stream().filter(NodeProcess::canRespond).toList();
+        if (nodes.isEmpty()) {
+            throw new UserError("No node is responding. Check the cluster with 'status', or start it with 'up'.");
+        }
+        return new LocalClient(cluster.security(), nodes, Optional.empty());
+    }
+
+    /** Returns the result, or throws the client's {@link TrivetException}. */
+    <T> T call(Function<TrivetClient, Future<T>> call) {
+        try {
+            return call.apply(client).await();
+        } catch (TrivetException failure) {
+            throw failure.status() == HttpURLConnection.HTTP_UNAUTHORIZED ? security.rejectedToken() : failure;
+        }
+    }
+
+    /** Sends an admin command, and returns the version of the cluster map that includes it. */
+    long send(Function<TrivetAdmin, Future<JsonObject>> command) {
+        return call(trivet -> command.apply(trivet.admin())).getLong("map_version", 0L);
+    }
+
+    ClusterOverview overview() {
+        return new ClusterOverview(call(trivet -> trivet.admin().cluster()));
+    }
+
+    /**
+     * Shows a progress bar until no partitions remain.
+     *
+     * @param unfinished the error to report if progress stalls or the user presses Ctrl-C
+     */
+    void awaitMoves(
+            CommandContext context,
+            String label,
+            ToIntFunction<ClusterOverview> remainingPartitions,
+            Duration stallTimeout,
+            String unfinished) {
+        Terminal terminal = context.terminal();
+        int remaining = Integer.MAX_VALUE;
+        long changedNanos = System.nanoTime();
+        try (MoveProgressBar bar =
+                new MoveProgressBar(label, new PrintWriter(terminal.out(), true), terminal.interactive())) {
+            while (System.nanoTime() - changedNanos < stallTimeout.toNanos()) {
+                Optional<ClusterOverview> overview = tryOverview();
+                if (overview.isPresent()) {
+                    int before = remaining;
+                    remaining = remainingPartitions.applyAsInt(overview.get());
+                    changedNanos = remaining == before ? changedNanos : System.nanoTime();
+                    bar.update(remaining, overview.get().secondsLeft());
+                }
+                if (remaining == 0) {
+                    return;
+                }
+                if (context.cancellation().await(POLL_INTERVAL)) {
+                    throw UserError.interrupted(unfinished);
+                }
+            }
+        }
+        throw new UserError("No progress for " + stallTimeout.toSeconds() + " s. " + unfinished);
+    }
+
+    /** A failure must not end the wait as "not done", because the command is already stored. */
+    private Optional<ClusterOverview> tryOverview() {
+        try {
+            return Optional.of(overview());
+        } catch (TrivetException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        try (runtime) {
+            client.close().await();
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.trivet.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.local.AddWorkerCommands.Add;
+import io.trivet.local.ClusterCommands.Up;
+import io.trivet.local.ProcessCommands.Kill;
+import io.trivet.local.ProcessCommands.Logs;
+import io.trivet.local.ProcessCommands.Psql;
+import io.trivet.local.tools.UserError;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class LocalCommandLineTest {
+    private static LocalCommand parse(String... arguments) {
+        return new LocalCommandLine("local")
+                .parse(List.of(arguments), new PrintWriter(Writer.nullWriter()))
+                .orElseThrow();
+    }
+
+    private static <T> T parse(Class<T> expected, String... arguments) {
+        return assertInstanceOf(expected, parse(arguments));
+    }
+
+    static ClusterSpec.Overrides overrides(String... arguments) {
+        return parse(Up.class, arguments).overrides();
+    }
+
+    private static String commandPrefix(String... arguments) {
+        return new CommandContext(parse(arguments).data(), "local", null, null, null).commandPrefix();
+    }
+
+    private static String help(String... arguments) {
+        LocalCli.Result result = LocalCli.runCaptured("my%dir/local", List.of(arguments));
+        assertEquals(0, result.exitCode(), result.output());
+        return result.output();
+    }
+
+    private static void assertUsageError(String expected, Runnable action) {
+        UserError error = assertThrows(UserError.class, action::run);
+        assertEquals(UserError.EXIT_USAGE, error.exitCode());
+        assertTrue(error.getMessage().contains(expected), error.getMessage());
+    }
+
+    @Test
+    void defaultsToUp() {
+        assertEquals(ClusterSpec.DEFAULT, overrides().applyTo(ClusterSpec.DEFAULT));
+        assertTrue(parse(Up.class, "--data", "down", "-d").background);
+    }
+
+    @Test
+    void acceptsOptionsAnywhereAndWithAnEqualsSign() {
+        Up up = parse(Up.class, "-d", "--workers", "3", "up", "--data=/tmp/a=b", "--port=9000", "--controllers", "2");
+        assertTrue(up.background);
+        assertEquals(Path.of("/tmp/a=b"), up.data());
+        assertEquals(new ClusterSpec(3, 2, 9000), up.overrides().applyTo(ClusterSpec.DEFAULT));
+        assertEquals(List.of("w1", "pg2"), parse(Kill.class, "kill", "w1", "--data", "x", "pg2", "-d").names);
+    }
+
+    @Test
+    void quotesTheDirectoryInHints() {
+        assertEquals("local", commandPrefix("up"));
+        assertEquals("local --data /tmp/a=b", commandPrefix("--data", "/tmp/a=b"));
+        assertEquals("local --data '/tmp/it'\\''s here'", commandPrefix("--data", "/tmp/it's here"));
+        assertEquals("local --data '~t'", commandPrefix("--data", "~t"));
+    }
+
+    @Test
+    void expandsATildeAfterAnEqualsSign() {
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        assertEquals(Path.of(home, "t"), parse("--data=~/t").data());
+        assertEquals(Path.of("~t"), parse("--data=~t").data());
+    }
+
+    @Test
+    void passesArgumentsToPsqlAndTail() {
+        Psql psql = parse(Psql.class, "psql", "w1", "-d", "other", "-tAc", "select 1", "--data", "x");
+        assertEquals(List.of("-d", "other", "-tAc", "select 1"), psql.arguments);
+        assertEquals(Path.of("x"), psql.data());
+        assertEquals(List.of("-f", "-n", "5"), parse(Logs.class, "logs", "c1", "-f", "-n", "5").arguments);
+    }
+
+    @Test
+    void restrictsOptionsToTheirCommand() {
+        assertEquals(1, parse(Add.class, "add").count);
+        assertEquals(3, parse(Add.class, "-n", "3", "add").count);
+        assertEquals(
+                List.of("w1", "w2"),
+                parse(RecoverCommand.class, "recover", "--lost=w1,w2", "--yes").lost());
+        assertEquals(
+                List.of("w1", "w2"),
+                parse(RecoverCommand.class, "recover", "--lost", "w1,", "w2", "w1")
+                        .lost());
+        assertTrue(parse(RecoverCommand.class, "recover", "--lost", "w1", "--yes").confirmed);
+        assertFalse(parse(RecoverCommand.class, "recover", "--lost", "w1").confirmed);
+
+        assertUsageError("-n is only valid with 'add'", () -> parse("up", "-n", "3"));
+        assertUsageError("--yes is only valid with 'recover'", () -> parse("remove", "w1", "--yes"));
+        assertUsageError("--port is only valid with 'up'", () -> parse("down", "--port", "9000"));
+        assertUsageError("'-n': 'two' is not a 32-bit integer", () -> parse("add", "-n", "two"));
+        assertUsageError(
+                "--lost w1,w2",
+                () -> parse(RecoverCommand.class, "recover", "--lost", ",").lost());
+    }
+
+    @Test
+    void rejectsInvalidOptions() {
+        assertUsageError("Unknown option '--wrokers'. Did you mean '--workers'?", () -> parse("up", "--wrokers", "3"));
+        assertUsageError("Unknown option '--wrokers'", () -> parse("--wrokers", "3"));
+        assertUsageError("Unknown command 'stauts'. Did you mean 'status'?", () -> parse("--data", "x", "stauts"));
+        assertUsageError("Missing required parameter for option '--port'", () -> parse("--port"));
+        assertUsageError("'many' is not a 32-bit integer", () -> parse("--workers", "many"));
+        assertUsageError(
+                "1 to 99 workers, not 0", () -> overrides("--workers", "0").applyTo(ClusterSpec.DEFAULT));
+        assertUsageError(
+                "1 to 9 controllers", () -> overrides("--controllers", "10").applyTo(ClusterSpec.DEFAULT));
+        assertUsageError("from 1024 to 44000", () -> overrides("--port", "80").applyTo(ClusterSpec.DEFAULT));
+        assertUsageError("Missing required parameter: 'NAME'", () -> parse("kill"));
+        assertUsageError("'down' takes no names", () -> parse("down", "w2"));
+    }
+
+    @Test
+    void hasHelpForAllCommandsAndForEach() {
+        String all = help("help", "--port", "9000");
+        assertTrue(all.startsWith("Usage: my%dir/local [COMMAND]"), all);
+        assertTrue(all.contains("  drain WORKER... [-d]") && all.contains("--workers"), all);
+        assertTrue(
+                all.replaceAll("\\s", "")
+                        .contains(ClusterDirectory.defaultPath().toString().replace(" ", "")),
+                all);
+        assertEquals(all, help("-h"));
+
+        String drain = help("help", "drain");
+        assertTrue(drain.startsWith("Usage: my%dir/local drain WORKER... [-d]"), drain);
+        assertEquals(drain, help("drain", "--help"));
+    }
+
+    @Test
+    void derivedPortsNeverCollide() {
+        List<Integer> ports = new ClusterSpec(99, 9, 8000)
+                .nodes().stream().flatMap(node -> node.ports().stream()).toList();
+        Set<Integer> different = new HashSet<>(ports);
+        assertEquals(ports.size(), different.size());
+        assertTrue(new ClusterSpec(99, 9, 44_000)
+                .nodes().stream().flatMap(node -> node.ports().stream()).allMatch(port -> port < 65_536));
+    }
+}
