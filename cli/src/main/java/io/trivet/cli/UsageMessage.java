@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Explains wrong arguments. The messages of picocli use Java's terms, and it suggests "delete" for "gte". */
-final class UsageMessage {
+public final class UsageMessage {
     /** The names that other programs have for these commands. */
     private static final Map<String, String> SYNONYMS = Map.of("set", "put", "rm", "delete", "ls", "list");
 
@@ -17,10 +17,11 @@ final class UsageMessage {
 
     static String of(ParameterException wrong) {
         CommandSpec command = wrong.getCommandLine().getCommandSpec();
-        return explain(wrong, command) + "\nSee '" + command.qualifiedName() + " --help'.";
+        return explain(wrong) + "\nSee '" + command.qualifiedName() + " --help'.";
     }
 
-    private static String explain(ParameterException wrong, CommandSpec command) {
+    public static String explain(ParameterException wrong) {
+        CommandSpec command = wrong.getCommandLine().getCommandSpec();
         if (wrong instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             String word = unmatched.getUnmatched().get(0);

@@ -1,4 +1,4 @@
-package io.trivet.local.users;
+package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Runs the command, and checks its files with the authenticator that nodes use. */
 final class UsersCommandTest {
@@ -45,7 +46,7 @@ final class UsersCommandTest {
                 .toArray(String[]::new);
         assertEquals(
                 exitCode,
-                UsersCommand.commandLine()
+                new CommandLine(new UsersCommand())
                         .setOut(new PrintWriter(out))
                         .setErr(new PrintWriter(err))
                         .execute(arguments),
