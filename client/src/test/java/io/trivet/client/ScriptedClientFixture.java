@@ -1,24 +1,26 @@
 package io.trivet.client;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 
 /** Gives each test its own Vert.x, which closes the test's nodes and clients. */
+@ExtendWith(VertxExtension.class)
 abstract class ScriptedClientFixture {
-    final Vertx vertx = Vertx.vertx();
     final TrivetClientOptions options = new TrivetClientOptions().setTimeout(Duration.ofSeconds(30));
+    Vertx vertx;
 
-    @AfterEach
-    void closeVertx() {
-        vertx.close().await();
+    @BeforeEach
+    void useVertx(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @SafeVarargs
@@ -31,11 +33,7 @@ abstract class ScriptedClientFixture {
         return TrivetClient.create(vertx, options.addAddress(node.url()));
     }
 
-    void awaitThat(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "The condition did not hold in time.");
-            vertx.timer(5).await();
-        }
+    static void awaitThat(Callable<Boolean> condition) {
+        Awaitility.await().pollInSameThread().dontCatchUncaughtExceptions().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofSeconds(30)).until(condition);
     }
 }

@@ -26,7 +26,6 @@ class ScriptedLockTest extends ScriptedClientFixture {
     private volatile Handler<HttpServerRequest> onClaim = request -> succeed(request, 201);
     private volatile Handler<HttpServerRequest> onRenewal = request -> succeed(request, 200);
     private volatile Handler<HttpServerRequest> onList = SILENCE;
-    private final ScriptedNode node = node(this::answer);
 
     private void answer(HttpServerRequest request) {
         String line = request.method() + " " + request.path();
@@ -59,7 +58,7 @@ class ScriptedLockTest extends ScriptedClientFixture {
     @Test
     void renewalsAndAdminCommandsGetPastTheClientsOwnLoad() {
         options.setMaxConnections(1).setMaxPendingCalls(1).setMaxPendingBytes(20);
-        TrivetClient client = clientOf(node);
+        TrivetClient client = clientOf(node(this::answer));
         Lease lease = client.lock("a", SHORT).tryAcquire().await().orElseThrow();
         client.put("unanswered", "1");
         assertEquals(
@@ -76,7 +75,7 @@ class ScriptedLockTest extends ScriptedClientFixture {
     @Test
     void aShortLeaseRetriesItsRenewalMoreOften() {
         onRenewal = problem(503, "unavailable");
-        Lease lease = clientOf(node).lock("a", SHORT).tryAcquire().await().orElseThrow();
+        Lease lease = clientOf(node(this::answer)).lock("a", SHORT).tryAcquire().await().orElseThrow();
         // With the pauses of other calls, the ninth attempt would come after the loss.
         awaitThat(() -> renewals.get() >= 9 || !lease.isHeld());
         assertTrue(lease.isHeld());
@@ -94,7 +93,7 @@ class ScriptedLockTest extends ScriptedClientFixture {
                 succeed(request, 201);
             }
         };
-        LockRequest request = clientOf(node).lock("a").request();
+        LockRequest request = clientOf(node(this::answer)).lock("a").request();
         assertTrue(request.lease().timeout(25, TimeUnit.SECONDS).await().isHeld());
         assertEquals(3, claims.get());
     }
@@ -112,7 +111,7 @@ class ScriptedLockTest extends ScriptedClientFixture {
             };
             problem(412, "precondition-failed").handle(request);
         };
-        clientOf(node).lock("a").request();
+        clientOf(node(this::answer)).lock("a").request();
         awaitThat(() -> pauseNanos.get() > TimeUnit.MILLISECONDS.toNanos(300));
     }
 }

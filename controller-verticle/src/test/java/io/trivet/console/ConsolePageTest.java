@@ -1,9 +1,12 @@
 package io.trivet.console;
 
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
@@ -16,38 +19,28 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ExtendWith(VertxExtension.class)
 final class ConsolePageTest {
     private static final String FAULT_SERVER = "http://127.0.0.1:28000";
     private static final Pattern LINKS = Pattern.compile("(?:href|src)=\"(/[^\"#]+)\"|from \"\\./([^\"]+)\"");
 
-    private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
     private HttpServer server;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) {
         Router router = Router.router(vertx);
         new ConsolePage(vertx, Optional.of(URI.create(FAULT_SERVER))).mount(router);
-        server = vertx.createHttpServer()
+        server = await(vertx.createHttpServer()
                 .requestHandler(router)
-                .listen(0, "127.0.0.1")
-                .toCompletionStage()
-                .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+                .listen(0, "127.0.0.1"));
     }
 
     private HttpResponse<String> get(String path, String... headers) throws IOException, InterruptedException {

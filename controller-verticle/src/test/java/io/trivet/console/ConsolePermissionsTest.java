@@ -3,6 +3,8 @@ package io.trivet.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
@@ -35,7 +37,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Calls every console route as every kind of user. The node has a real users file, but joins no cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
+@ExtendWith(VertxExtension.class)
 final class ConsolePermissionsTest {
     private static final Map<String, String> ALLOWED_USERS = Map.of(
             "/console/about", "viewer auditor limited operator",
@@ -53,7 +55,6 @@ final class ConsolePermissionsTest {
             "/console/key?key=other-a", "auditor operator");
     private static final String FAULT_KEY = "key-of-the-fault-server";
 
-    private final Vertx vertx = Vertx.vertx();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private Path usersFile;
@@ -61,14 +62,14 @@ final class ConsolePermissionsTest {
     private List<Route> apiRoutes;
 
     @BeforeAll
-    void start(@TempDir Path directory) throws IOException, TimeoutException {
+    void start(Vertx vertx, @TempDir Path directory) throws IOException, TimeoutException {
         List<User> users = new ArrayList<>(SampleUsers.ALL);
         users.add(User.of("temporary", UserRole.OPERATOR, Optional.empty(), Optional.empty()));
         usersFile = Files.writeString(directory.resolve("users.json"), SampleUsers.json(users));
-        vertx.deployVerticle(context -> listen()).await(60, TimeUnit.SECONDS);
+        vertx.deployVerticle(context -> listen(vertx)).await(60, TimeUnit.SECONDS);
     }
 
-    private Future<Void> listen() {
+    private Future<Void> listen(Vertx vertx) {
         JsonObject json = JsonObject.of("NAME", "c1", "HTTP_PORT", 0, "USERS_FILE", usersFile.toString());
         ServerSettings settings = ServerSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
         Scheduler scheduler = VertxScheduler.forCurrentEventLoop(vertx);
@@ -87,11 +88,6 @@ final class ConsolePermissionsTest {
                 Optional.of(URI.create("http://127.0.0.1:1")), Optional.of(FAULT_KEY), Optional.empty());
         new Console(vertx, server, console, scheduler).start();
         return server.listen();
-    }
-
-    @AfterAll
-    void stop() {
-        vertx.close().await();
     }
 
     private HttpResponse<Stream<String>> get(String target, String token) {

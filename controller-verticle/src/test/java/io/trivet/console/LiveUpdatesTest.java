@@ -1,8 +1,12 @@
 package io.trivet.console;
 
+import static io.trivet.fixture.Waits.awaitThat;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.Privilege;
@@ -25,13 +29,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the event stream over real connections. */
+@ExtendWith(VertxExtension.class)
 final class LiveUpdatesTest {
     private static final int MAX_SUBSCRIBERS = 64;
     private static final int LIMIT_MILLIS = 20_000;
@@ -41,14 +45,14 @@ final class LiveUpdatesTest {
 
     private static final String LONG = "x".repeat(20_000);
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context loop = vertx.getOrCreateContext();
     private final LiveUpdates updates = new LiveUpdates();
     private final List<Page> pages = new ArrayList<>();
+    private Context loop;
     private HttpServer server;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(Vertx vertx) {
+        loop = vertx.getOrCreateContext();
         server = vertx.createHttpServer(new HttpServerOptions().setSendBufferSize(SMALL))
                 .requestHandler(request -> subscribe(request.response()));
         onLoop(() -> server.listen(0, "127.0.0.1"));
@@ -66,24 +70,23 @@ final class LiveUpdatesTest {
         for (Page page : pages) {
             page.socket().close();
         }
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
     }
 
     /** LiveUpdates may be used on only one event loop. */
-    private <T> T onLoop(Supplier<Future<T>> task) throws Exception {
+    private <T> T onLoop(Supplier<Future<T>> task) {
         Promise<T> done = Promise.promise();
         loop.runOnContext(ignored -> task.get().onComplete(done));
-        return done.future().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+        return await(done.future());
     }
 
-    private void runOnLoop(Runnable task) throws Exception {
+    private void runOnLoop(Runnable task) {
         onLoop(() -> {
             task.run();
             return Future.succeededFuture();
         });
     }
 
-    private boolean isFull() throws Exception {
+    private boolean isFull() {
         return onLoop(() -> Future.succeededFuture(updates.isFull()));
     }
 
@@ -156,10 +159,6 @@ final class LiveUpdatesTest {
         }
         assertEquals(true, isFull());
         pages.get(0).socket().close();
-        long startedAt = System.nanoTime();
-        while (isFull()) {
-            assertTrue(System.nanoTime() - startedAt < TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS), "still full");
-            Thread.onSpinWait();
-        }
+        awaitThat(() -> !isFull());
     }
 }

@@ -3,6 +3,8 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.membership.ClusterMembership;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Vert.x stops lanes before their parent verticle, so the lanes must wait for the leadership transfers. */
+@ExtendWith(VertxExtension.class)
 class LaneVerticleTest {
     private static final long SECONDS = 20;
 
@@ -78,9 +81,7 @@ class LaneVerticleTest {
     }
 
     @Test
-    void stopsOnlyAfterLeadershipsAreTransferred() throws Exception {
-        Vertx vertx = Vertx.vertx();
-        try {
+    void stopsOnlyAfterLeadershipsAreTransferred(Vertx vertx) throws Exception {
             Parent parent = new Parent();
             String deployed = vertx.deployVerticle(parent).await(SECONDS, TimeUnit.SECONDS);
             Future<Void> ended = vertx.undeploy(deployed);
@@ -89,8 +90,5 @@ class LaneVerticleTest {
             transferred.complete();
             ended.await(SECONDS, TimeUnit.SECONDS);
             assertTrue(parent.stopped.isDone());
-        } finally {
-            vertx.close().await(SECONDS, TimeUnit.SECONDS);
-        }
     }
 }

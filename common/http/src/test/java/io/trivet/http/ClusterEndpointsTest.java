@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -188,7 +189,7 @@ class ClusterEndpointsTest {
         SERVER.get("/metrics").is(200).has("content-type", "text/plain; version=0.0.4; charset=utf-8");
         // The last response of an earlier test may be recorded late.
         List<String> expected = List.of("GET /v1/kv/{key} 404", "GET none 404", "GET /metrics 200");
-        HttpTestServer.awaitThat(() -> SERVER.backend.answered.containsAll(expected));
+        awaitThat(() -> SERVER.backend.answered.containsAll(expected));
         assertTrue(SERVER.backend.answered.stream().noneMatch(answered -> answered.contains("secret")));
     }
 
@@ -207,7 +208,7 @@ class ClusterEndpointsTest {
                         "http.refused"),
                 SERVER.backend.metrics.keySet());
         SERVER.get("/health/live").is(200);
-        HttpTestServer.awaitThat(
+        awaitThat(
                 () -> SERVER.backend.metrics.get("http.connections").getAsLong() == 1);
     }
 }

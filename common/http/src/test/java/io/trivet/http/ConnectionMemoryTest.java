@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,9 +50,9 @@ class ConnectionMemoryTest {
     void countsLongHeadersUntilTheConnectionCloses(String request) {
         try (RawHttpClient client = server.connect()) {
             client.send(request);
-            HttpTestServer.awaitThat(() -> server.memory.used() > 4_000);
+            awaitThat(() -> server.memory.used() > 4_000);
         }
-        HttpTestServer.awaitThat(() -> server.memory.used() == 0);
+        awaitThat(() -> server.memory.used() == 0);
     }
 
     @Test
@@ -79,6 +80,6 @@ class ConnectionMemoryTest {
             assertThrows(
                     UncheckedIOException.class, () -> IntStream.range(0, 10_000).forEach(i -> client.send(requests)));
         }
-        HttpTestServer.awaitThat(() -> server.memory.used() == 0);
+        awaitThat(() -> server.memory.used() == 0);
     }
 }

@@ -1,6 +1,6 @@
 package io.trivet.http;
 
-import static io.trivet.http.HttpTestServer.awaitThat;
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

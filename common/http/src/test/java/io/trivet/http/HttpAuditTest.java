@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -174,7 +175,7 @@ final class HttpAuditTest {
         server.post("/v1/rebalance", ada);
         server.get("/v1/kv/s/a", "Authorization: Bearer " + provider.sign(provider.claims("shop")));
         EventStreamClient stream = server.watch("/v1/watch?prefix=s/revoked", ada);
-        HttpTestServer.awaitThat(() -> server.hub().watchers() == 1);
+        awaitThat(() -> server.hub().watchers() == 1);
         users = UserDirectory.EMPTY;
         awaitLine("s/revoked");
         stream.close();
@@ -209,12 +210,12 @@ final class HttpAuditTest {
         server.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY;
         try (RawHttpClient client = server.connect()) {
             client.send(HttpTestServer.request("PUT", "/v1/kv/" + key + "?timeout=30s", new byte[1], OPERATOR));
-            HttpTestServer.awaitThat(() -> server.workers.states.containsKey(Bytes.utf8(key)));
+            awaitThat(() -> server.workers.states.containsKey(Bytes.utf8(key)));
         }
     }
 
     private void awaitLine(String text) {
-        HttpTestServer.awaitThat(() -> server.vertx
+        awaitThat(() -> server.vertx
                 .fileSystem()
                 .readFileBlocking(file.toString())
                 .toString()

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,7 @@ class HttpFuzzTest {
             }
             assertTrue(statuses.keySet().stream().allMatch(status -> status < 500), () -> "" + new TreeMap<>(statuses));
             assertTrue(statuses.size() > 11, () -> "too tame: " + new TreeMap<>(statuses));
-            HttpTestServer.awaitThat(() -> server.metric("http.requests.active") == 0);
+            awaitThat(() -> server.metric("http.requests.active") == 0);
             assertEquals(0, server.metric("http.content.active.bytes"));
             server.put("/v1/kv/after", "all is well").is(201);
             server.get("/v1/kv/after").is(200).hasBody("all is well");

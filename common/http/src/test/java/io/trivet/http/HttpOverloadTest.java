@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,7 +35,7 @@ class HttpOverloadTest {
     }
 
     private static void awaitIdle() {
-        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == 0
+        awaitThat(() -> SERVER.metric("http.requests.active") == 0
                 && SERVER.memory.used() == 0
                 && SERVER.metric("http.connections") == 1);
         SERVER.run(() -> {});
@@ -49,10 +50,10 @@ class HttpOverloadTest {
         for (int i = 0; i < MAX_REQUESTS; i++) {
             clients.add(SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/slow?timeout=30s", new byte[0])));
         }
-        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.active") == MAX_REQUESTS);
+        awaitThat(() -> SERVER.metric("http.requests.active") == MAX_REQUESTS);
         RawHttpClient patient =
                 SERVER.connect().send(HttpTestServer.request("PUT", "/v1/kv/a?timeout=30s", new byte[1]));
-        HttpTestServer.awaitThat(() -> SERVER.metric("http.requests.waiting") == 1);
+        awaitThat(() -> SERVER.metric("http.requests.waiting") == 1);
 
         SERVER.put("/v1/kv/b?timeout=100ms", "1")
                 .problem(503, "overloaded")
@@ -77,7 +78,7 @@ class HttpOverloadTest {
         try (RawHttpClient slow = SERVER.connect();
                 RawHttpClient other = SERVER.connect()) {
             slow.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999\r\n\r\n" + "x".repeat(99_998));
-            HttpTestServer.awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 90_000);
+            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 90_000);
             other.send("PUT /v1/kv/b HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
                             + "Content-Length: 95000\r\n\r\n")
                     .read()
@@ -123,7 +124,7 @@ class HttpOverloadTest {
         SERVER.connect()
                 .send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nx")
                 .close();
-        HttpTestServer.awaitThat(() -> SERVER.backend.answered.size() == 2);
+        awaitThat(() -> SERVER.backend.answered.size() == 2);
         awaitIdle();
     }
 }

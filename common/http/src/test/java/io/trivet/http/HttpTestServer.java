@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.await;
 import io.netty.channel.ChannelOption;
 import io.trivet.auth.Authenticator;
 import io.trivet.core.routing.Gateway;
@@ -27,8 +28,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** Runs a real HTTP server and a real gateway against in-memory workers. */
 final class HttpTestServer implements AutoCloseable {
@@ -126,24 +125,6 @@ final class HttpTestServer implements AutoCloseable {
                     api.accept(connection, https);
                 })
                 .listen(0, "127.0.0.1");
-    }
-
-    static void awaitThat(BooleanSupplier holds) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!holds.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("the condition did not become true within 20 s");
-            }
-            Thread.onSpinWait();
-        }
-    }
-
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 
     HttpApi api() {

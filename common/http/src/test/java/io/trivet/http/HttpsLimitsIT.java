@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -90,7 +91,7 @@ class HttpsLimitsIT extends HttpsFixture {
         }
 
         awaitClose(stalled.get(0));
-        HttpTestServer.awaitThat(() -> {
+        awaitThat(() -> {
             try (RawHttpClient fresh = server.connect()) {
                 return !fresh.trySend(HttpTestServer.request("GET", "/health/live", new byte[0]))
                         .isClosedByServer();
@@ -105,9 +106,9 @@ class HttpsLimitsIT extends HttpsFixture {
         byte[] headerOf16KiB = {22, 3, 3, 64, 0};
         RawHttpClient stalled = stallAfter(Arrays.copyOf(headerOf16KiB, 16_000));
 
-        HttpTestServer.awaitThat(() -> server.memory.used() > 10_000);
+        awaitThat(() -> server.memory.used() > 10_000);
         stalled.close();
-        HttpTestServer.awaitThat(() -> server.memory.used() == 0);
+        awaitThat(() -> server.memory.used() == 0);
     }
 
     @Test
@@ -139,6 +140,6 @@ class HttpsLimitsIT extends HttpsFixture {
         }
 
         server.put("/v1/kv/a", "1").is(201);
-        HttpTestServer.awaitThat(() -> server.memory.used() == 0);
+        awaitThat(() -> server.memory.used() == 0);
     }
 }

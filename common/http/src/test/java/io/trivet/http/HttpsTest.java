@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,7 +15,6 @@ import io.trivet.http.secure.Https;
 import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.HttpsSettings.ClientCertificates;
 import io.trivet.settings.InvalidSettingsException;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
@@ -184,17 +184,15 @@ class HttpsTest extends HttpsFixture {
     }
 
     private boolean isServed(Https caller) {
-        Vertx vertx = Vertx.vertx();
-        HttpClient client = vertx.createHttpClient(caller.clientOptions());
+        HttpClient client = server.vertx.createHttpClient(caller.clientOptions());
         try {
-            return HttpTestServer.await(client.request(
+            return await(client.request(
                             new RequestOptions().setAbsoluteURI("https://127.0.0.1:" + server.port() + "/v1/kv/a"))
                     .compose(request -> request.send())
                     .map(response -> response.statusCode() == 404)
                     .otherwise(false));
         } finally {
-            HttpTestServer.await(client.close());
-            HttpTestServer.await(vertx.close());
+            await(client.close());
         }
     }
 }

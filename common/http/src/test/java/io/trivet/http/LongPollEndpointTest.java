@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.http.backend.HttpApiSettings;
@@ -31,7 +32,7 @@ class LongPollEndpointTest {
     @AfterEach
     void reset() {
         SERVER.reset();
-        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
+        awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     private static String etag() {
@@ -41,7 +42,7 @@ class LongPollEndpointTest {
     /** Starts a long poll on a new connection and waits until the server has registered it. */
     private static RawHttpClient waiting(String target, String... headers) {
         RawHttpClient client = SERVER.connect().send(HttpTestServer.request("GET", target, new byte[0], headers));
-        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 1);
+        awaitThat(() -> SERVER.hub().watchers() == 1);
         return client;
     }
 
@@ -93,7 +94,7 @@ class LongPollEndpointTest {
     @Test
     void aDisconnectEndsTheSubscription() {
         waiting("/v1/kv/a?wait=30s").close();
-        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
+        awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     @Test
@@ -112,7 +113,7 @@ class LongPollEndpointTest {
             clients.add(SERVER.connect()
                     .send(HttpTestServer.request("GET", "/v1/kv/a?wait=20s", new byte[0], "If-None-Match: " + etag)));
         }
-        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 90);
+        awaitThat(() -> SERVER.hub().watchers() == 90);
         SERVER.put("/v1/kv/a", "2").is(200);
         clients.forEach(client -> assertAnswers(client, "2"));
     }

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,11 +31,11 @@ class SlowReaderTest {
             List<RawHttpClient> slow = IntStream.range(0, 12)
                     .mapToObj(i -> askWithoutReading(server))
                     .toList();
-            HttpTestServer.awaitThat(() -> server.metric("http.refused") > 0);
+            awaitThat(() -> server.metric("http.refused") > 0);
             assertTrue(server.memory.used() <= 24 * MIB);
             server.put("/v1/kv/small", "1").is(201);
             slow.forEach(RawHttpClient::close);
-            HttpTestServer.awaitThat(() -> server.memory.used() == 0);
+            awaitThat(() -> server.memory.used() == 0);
         }
     }
 
@@ -44,8 +45,8 @@ class SlowReaderTest {
                 start(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
             server.put("/v1/kv/large", VALUE).is(201);
             try (RawHttpClient slow = askWithoutReading(server)) {
-                HttpTestServer.awaitThat(() -> server.metric("http.connections.held.bytes") > 5 * MIB);
-                HttpTestServer.awaitThat(() -> server.memory.used() == 0);
+                awaitThat(() -> server.metric("http.connections.held.bytes") > 5 * MIB);
+                awaitThat(() -> server.memory.used() == 0);
                 assertThrows(Throwable.class, () -> slow.read().json());
             }
         }

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,7 +28,7 @@ final class StalledClients implements AutoCloseable {
         while (sockets.size() < count) {
             sockets.add(connect());
             if (sockets.size() % CONNECTIONS_AT_ONCE == 0 || sockets.size() == count) {
-                HttpTestServer.awaitThat(() -> server.metric("http.connections") >= before + sockets.size());
+                awaitThat(() -> server.metric("http.connections") >= before + sockets.size());
             }
         }
         server.sendBufferBytes = OptionalInt.empty();

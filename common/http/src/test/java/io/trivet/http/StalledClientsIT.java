@@ -2,7 +2,7 @@ package io.trivet.http;
 
 import static io.trivet.auth.SampleUsers.OPERATOR;
 import static io.trivet.auth.SampleUsers.as;
-import static io.trivet.http.HttpTestServer.awaitThat;
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,5 +1,8 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.NodeAuthentication;
 import io.trivet.auth.OidcNames;
@@ -23,21 +26,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces a token in a real users file while a client keeps writing. */
+@ExtendWith(VertxExtension.class)
 final class TokenRenewalTest {
-    private final Vertx vertx = Vertx.vertx();
-
-    @AfterEach
-    void close() {
-        vertx.close().await();
-    }
-
     @Test
-    void noRequestFails(@TempDir Path directory) throws IOException, TimeoutException {
+    void noRequestFails(Vertx vertx, @TempDir Path directory) throws IOException, TimeoutException {
         Path file = directory.resolve("users.json");
         write(file, "old");
         JsonObject json = JsonObject.of("USERS_FILE", file.toString());
@@ -49,12 +45,12 @@ final class TokenRenewalTest {
                 new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, node.authenticator())) {
             put(server, "old").is(201);
             write(file, "old", "new");
-            HttpTestServer.awaitThat(() -> {
+            awaitThat(() -> {
                 put(server, "old").is(200);
                 return put(server, "new").status() == 200;
             });
             write(file, "new");
-            HttpTestServer.awaitThat(() -> {
+            awaitThat(() -> {
                 put(server, "new").is(200);
                 return put(server, "old").status() == 401;
             });

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static io.trivet.auth.SampleUsers.CLIENT;
 import static io.trivet.auth.SampleUsers.OPERATOR;
 import static io.trivet.auth.SampleUsers.WRITER;
@@ -66,7 +67,7 @@ final class UserAccessTest {
         USERS.set(SampleUsers.directory(SampleUsers.ALL));
         CLOCK.set(0);
         SERVER.reset();
-        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
+        awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     @Test
@@ -162,7 +163,7 @@ final class UserAccessTest {
     void aLongPollGetsNoValueAfterARevocation() {
         try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("GET", "/v1/kv/own-a?wait=30s", new byte[0], as(CLIENT)));
-            HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 1);
+            awaitThat(() -> SERVER.hub().watchers() == 1);
             USERS.set(SampleUsers.directory(List.of(OPERATOR)));
             SERVER.put("/v1/kv/own-a", "secret", as(OPERATOR));
             client.read().problem(401, "unauthenticated");

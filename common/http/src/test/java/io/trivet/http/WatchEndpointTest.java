@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,7 +27,7 @@ class WatchEndpointTest {
     @AfterEach
     void reset() {
         SERVER.reset();
-        HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 0);
+        awaitThat(() -> SERVER.hub().watchers() == 0);
     }
 
     private static EventStreamClient ready(String target, String... headers) {
@@ -210,7 +211,7 @@ class WatchEndpointTest {
                 RawHttpClient poll =
                         SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/a?wait=30s", new byte[0]));
                 EventStreamClient client = ready("/v1/watch")) {
-            HttpTestServer.awaitThat(() -> SERVER.hub().watchers() == 3);
+            awaitThat(() -> SERVER.hub().watchers() == 3);
             SERVER.backend.ready = false;
 
             poll.read().problem(503, "unavailable").has("connection", "close");

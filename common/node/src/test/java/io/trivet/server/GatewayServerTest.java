@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -24,16 +26,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@ExtendWith(VertxExtension.class)
 final class GatewayServerTest {
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx;
     private final ManualScheduler scheduler = new ManualScheduler();
     private ClusterMembership membership;
     private GatewayServer server;
 
+    GatewayServerTest(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
     @AfterEach
     void stop() {
         membership.leave().await();
-        vertx.close().await();
     }
 
     @Test

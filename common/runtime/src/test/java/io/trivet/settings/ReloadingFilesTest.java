@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class ReloadingFilesTest {
     @TempDir
     private Path directory;
@@ -74,10 +77,9 @@ class ReloadingFilesTest {
     }
 
     @Test
-    void followsASwappedLinkOffTheEventLoop() throws Exception {
+    void followsASwappedLinkOffTheEventLoop(Vertx vertx) throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("link"), write("a", "1"));
         Path newLink = Files.createSymbolicLink(directory.resolve("new"), write("b", "2"));
-        Vertx vertx = Vertx.vertx();
         try (ReloadingFiles<Integer> number = load(link).watch(vertx)) {
             CompletableFuture<Boolean> onEventLoop = new CompletableFuture<>();
             number.onChange(changed -> onEventLoop.complete(Context.isOnEventLoopThread()));
@@ -86,8 +88,6 @@ class ReloadingFilesTest {
 
             assertFalse(onEventLoop.get(30, TimeUnit.SECONDS));
             assertEquals(2, number.get());
-        } finally {
-            vertx.close().await();
         }
     }
 }

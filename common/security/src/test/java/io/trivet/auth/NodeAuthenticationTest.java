@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.Vertx;
@@ -16,32 +18,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a node may listen. */
+@ExtendWith(VertxExtension.class)
 final class NodeAuthenticationTest {
-    private static final Vertx VERTX = Vertx.vertx();
     private static final String TOKEN = "0123456789abcdef";
 
-    @AfterAll
-    static void close() {
-        VERTX.close().await();
+    private final Vertx vertx;
+
+    NodeAuthenticationTest(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     /** Returns whether the started node serves requests without credentials. */
-    private static boolean isOpen(String host, JsonObject json) throws TimeoutException {
+    private boolean isOpen(String host, JsonObject json) throws TimeoutException {
         return isOpen(host, json, Map.of());
     }
 
-    private static boolean isOpen(String host, JsonObject json, Map<String, String> environment)
+    private boolean isOpen(String host, JsonObject json, Map<String, String> environment)
             throws TimeoutException {
         AuthSettings settings = AuthSettings.read(
                 Configuration.read(json, environment, List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
-        NodeAuthentication node = new NodeAuthentication(VERTX, settings, Optional.empty());
+        NodeAuthentication node = new NodeAuthentication(vertx, settings, Optional.empty());
         node.start(host, false).await(20, TimeUnit.SECONDS);
         return node.authenticator().authenticate(new Credentials.None()).succeeded();
     }

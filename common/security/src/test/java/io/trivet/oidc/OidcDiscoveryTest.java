@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import io.trivet.certs.CertificateAuthority;
@@ -16,19 +19,20 @@ import io.vertx.core.net.PemKeyCertOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@ExtendWith(VertxExtension.class)
 final class OidcDiscoveryTest {
-    private final Vertx vertx = Vertx.vertx();
-    private final TestOidcProvider provider = new TestOidcProvider(vertx, new HttpServerOptions());
+    private Vertx vertx;
+    private TestOidcProvider provider;
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
+    @BeforeEach
+    void startProvider(Vertx vertx) {
+        this.vertx = vertx;
+        provider = new TestOidcProvider(vertx, new HttpServerOptions());
     }
 
     @Test

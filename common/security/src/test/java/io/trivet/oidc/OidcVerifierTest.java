@@ -1,10 +1,14 @@
 package io.trivet.oidc;
 
+import static io.trivet.fixture.Waits.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -34,12 +38,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@ExtendWith(VertxExtension.class)
 final class OidcVerifierTest {
     private static final UserDirectory USERS = UsersJson.parse(Path.of("users.json"), """
             {"users": [{"name": "admins", "role": "operator", "oidc_groups": ["ops"]},
@@ -47,21 +51,21 @@ final class OidcVerifierTest {
                        {"name": "shop", "role": "client", "oidc_subjects": ["ada"]}]}
             """);
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context loop = vertx.getOrCreateContext();
     private final ManualClock clock = new ManualClock();
-    private final TestOidcProvider provider = new TestOidcProvider(vertx, new HttpServerOptions());
-    private final String token = provider.sign(ada());
-    private OidcVerifier verifier = verifierWith(provider.settings());
+    private Vertx vertx;
+    private Context loop;
+    private TestOidcProvider provider;
+    private String token;
+    private OidcVerifier verifier;
 
     @BeforeEach
-    void warmUp() {
+    void startProvider(Vertx vertx) {
+        this.vertx = vertx;
+        loop = vertx.getOrCreateContext();
+        provider = new TestOidcProvider(vertx, new HttpServerOptions());
+        token = provider.sign(ada());
+        verifier = verifierWith(provider.settings());
         provider.warmUp(vertx);
-    }
-
-    @AfterEach
-    void close() {
-        vertx.close().await();
     }
 
     @Test
@@ -173,9 +177,7 @@ final class OidcVerifierTest {
         provider.published.clear();
 
         advance(ProviderKeys.REFRESH_MILLIS);
-        while (onLoop(() -> verifier.verify(token, USERS).succeeded())) {
-            Thread.yield();
-        }
+        within(Duration.ofMinutes(1)).until(() -> onLoop(() -> !verifier.verify(token, USERS).succeeded()));
         assertRejected("does not publish", token);
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.awaitility.core.ConditionFactory;
+import io.trivet.fixture.Waits;
 import io.trivet.fixture.ReferencePage;
 import io.trivet.local.SingleWorkerCluster;
 import io.trivet.postgres.PostgresServer;
@@ -12,7 +14,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,29 +151,21 @@ class VertxRunIT {
                 .body();
     }
 
-    private void awaitWorkerMetric(String line) throws Exception {
-        long begun = System.nanoTime();
-        while (!metrics(1).contains(line)) {
-            assertTrue(System.nanoTime() - begun < LIMIT.toNanos(), () -> "no " + line + "\n" + logs());
-            processes.get(1).waitFor(100, TimeUnit.MILLISECONDS);
-        }
+    private ConditionFactory polling() {
+        return Waits.within(LIMIT).pollInterval(Duration.ofMillis(100)).timeoutMessage(this::logs);
     }
 
-    private void awaitReady(int node) throws Exception {
+    private void awaitWorkerMetric(String line) {
+        polling().alias(line).until(() -> metrics(1).contains(line));
+    }
+
+    private void awaitReady(int node) {
         URI ready = URI.create("http://127.0.0.1:" + cluster.httpPort(node) + "/health/ready");
         HttpRequest request = HttpRequest.newBuilder(ready).build();
-        long begun = System.nanoTime();
-        int code = 0;
-        while (code != 200) {
-            assertTrue(System.nanoTime() - begun < LIMIT.toNanos(), this::logs);
-            assertTrue(processes.stream().allMatch(Process::isAlive), this::logs);
-            // Serves as the polling interval.
-            processes.get(node).waitFor(100, TimeUnit.MILLISECONDS);
-            code = client.sendAsync(request, BodyHandlers.discarding())
-                    .thenApply(HttpResponse::statusCode)
-                    .exceptionally(refused -> 0)
-                    .join();
-        }
+        polling()
+                .failFastWithReason(this::logs, () -> !processes.stream().allMatch(Process::isAlive))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> client.send(request, BodyHandlers.discarding()).statusCode() == 200);
     }
 
     private String logs() {

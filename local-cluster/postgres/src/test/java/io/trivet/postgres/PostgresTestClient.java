@@ -34,10 +34,7 @@ final class PostgresTestClient implements AutoCloseable {
     }
 
     static <T> T result(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(30, TimeUnit.SECONDS)
-                .join();
+        return future.timeout(30, TimeUnit.SECONDS).await();
     }
 
     /** Runs one query on a new connection. */

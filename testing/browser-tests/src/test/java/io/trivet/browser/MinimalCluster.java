@@ -1,8 +1,7 @@
 package io.trivet.browser;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.Waits;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.SingleWorkerCluster;
 import io.trivet.postgres.FileTrees;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** One controller and one worker, started with {@code vertx run} and without a fault server. */
 final class MinimalCluster implements AutoCloseable {
@@ -57,26 +55,16 @@ final class MinimalCluster implements AutoCloseable {
     }
 
     /** Waits until the controller serves HTTP. */
-    void awaitHttp() throws IOException, InterruptedException {
+    void awaitHttp() {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(url() + "/health/live")).build();
-        long startedAt = System.nanoTime();
-        while (!answers(request)) {
-            assertTrue(System.nanoTime() - startedAt < LIMIT.toNanos(), "the controller does not answer");
-            // Pauses between polls, and fails early if the controller exits.
-            assertFalse(processes.get(0).waitFor(100, TimeUnit.MILLISECONDS), "the controller has exited");
-        }
-    }
-
-    private static boolean answers(HttpRequest request) throws InterruptedException {
-        try {
-            return HttpClient.newHttpClient()
-                            .send(request, BodyHandlers.discarding())
-                            .statusCode()
-                    == 200;
-        } catch (IOException notYet) {
-            return false;
-        }
+        HttpClient client = HttpClient.newHttpClient();
+        Waits.within(LIMIT)
+                .alias("the controller answers")
+                .pollInterval(Duration.ofMillis(100))
+                .failFast("the controller has exited", () -> !processes.get(0).isAlive())
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> client.send(request, BodyHandlers.discarding()).statusCode() == 200);
     }
 
     @Override

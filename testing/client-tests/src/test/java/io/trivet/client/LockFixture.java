@@ -1,6 +1,6 @@
 package io.trivet.client;
 
-import static io.trivet.client.Polling.awaitTrue;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.junit5.TrivetCluster;
@@ -53,7 +53,7 @@ abstract class LockFixture {
     }
 
     void awaitWaiters(int count) {
-        awaitTrue(() -> keys(".waiter.").size() == count);
+        awaitInCluster(() -> keys(".waiter.").size() == count);
     }
 
     /** Ends before a waiter's periodic attempt, which would hide a missed event. */

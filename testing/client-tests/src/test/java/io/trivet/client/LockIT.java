@@ -1,6 +1,6 @@
 package io.trivet.client;
 
-import static io.trivet.client.Polling.awaitTrue;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -189,7 +189,7 @@ class LockIT extends LockFixture {
             turns.add(chain);
         }
         String leader = cluster.leaderOf("locks/a/lock.holder.0");
-        awaitTrue(() -> holders.size() >= 3);
+        awaitInCluster(() -> holders.size() >= 3);
         cluster.pause(leader);
         Future.all(turns).await();
     }

@@ -1,6 +1,6 @@
 package io.trivet.client;
 
-import static io.trivet.client.Polling.awaitTrue;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -59,7 +59,7 @@ class LockMessagesIT extends LockFixture {
         client.lock("a", LONG).request();
         awaitWaiters(2);
         newClient(proxy.clientOptions()).lock("a", LONG).request();
-        awaitTrue(() -> proxy.hasSeen("GET /v1/watch"));
+        awaitInCluster(() -> proxy.hasSeen("GET /v1/watch"));
         holder.release().await();
         granted(first);
         assertEquals(
@@ -72,7 +72,7 @@ class LockMessagesIT extends LockFixture {
         TrivetLock lock = impatientClient().lock("a", SHORT);
         Lease holder = granted(lock.request());
         LockRequest waiter = lock.request();
-        awaitTrue(() -> proxy.hasSeen("GET /v1/watch") || !holder.isHeld());
+        awaitInCluster(() -> proxy.hasSeen("GET /v1/watch") || !holder.isHeld());
         proxy.holdsRequest = line -> true;
 
         Lease next = granted(client.lock("a", LONG).request());
@@ -81,7 +81,7 @@ class LockMessagesIT extends LockFixture {
         assertTrue(next.fencingNumber() > holder.fencingNumber());
 
         List<KeyValue> before = keys("holder");
-        awaitTrue(() -> proxy.hasSeen("DELETE /v1/kv/locks/a/lock.holder"));
+        awaitInCluster(() -> proxy.hasSeen("DELETE /v1/kv/locks/a/lock.holder"));
         proxy.holdsRequest = line -> false;
         proxy.deliverHeld();
         assertEquals(before, keys("holder"), "Late renewals and releases must not affect the next holder.");
@@ -96,7 +96,7 @@ class LockMessagesIT extends LockFixture {
         Future<?> slow = newClient(proxy.clientOptions().setTimeout(MINUTE))
                 .lock("unused", SHORT)
                 .tryAcquire();
-        awaitTrue(() -> proxy.hasSeen("PUT"));
+        awaitInCluster(() -> proxy.hasSeen("PUT"));
         cluster.vertx().timer(SHORT.getLease().toMillis()).await();
         proxy.dropsResponse = line -> false;
         assertEquals("lease-expired", refusal(slow));
@@ -104,7 +104,7 @@ class LockMessagesIT extends LockFixture {
 
     @Test
     void renewalsKeepTheLockUntilItsKeyIsReplaced() {
-        awaitTrue(() -> {
+        awaitInCluster(() -> {
             Lease lease = granted(client.lock("a", SHORT).request());
             cluster.vertx().timer(1_200).await();
             boolean kept = !keys("holder").isEmpty() && lease.isHeld();
@@ -120,7 +120,7 @@ class LockMessagesIT extends LockFixture {
         TrivetClient unlucky = impatientClient();
         // On a slow machine the deletion can time out too, so each try has its own lock.
         List<String> names = new ArrayList<>();
-        awaitTrue(() -> {
+        awaitInCluster(() -> {
             names.add(UUID.randomUUID().toString());
             refusal(unlucky.lock(names.get(names.size() - 1), LONG).tryAcquire());
             return names.stream()
@@ -136,7 +136,7 @@ class LockMessagesIT extends LockFixture {
         proxy.holdsRequest = line -> line.startsWith("POST");
         long start = System.nanoTime();
         lossOf(granted(lock.request())).await();
-        awaitTrue(() -> proxy.hasSeen("DELETE"));
+        awaitInCluster(() -> proxy.hasSeen("DELETE"));
         // A slow machine can only make this time longer.
         assertTrue(System.nanoTime() - start > length.minusMillis(10).toNanos());
     }

@@ -1,9 +1,12 @@
 package io.trivet.client;
 
-import static io.trivet.client.Polling.awaitTrue;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;
@@ -22,20 +25,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(VertxExtension.class)
 class SecureClientIT {
-    private final Vertx vertx = Vertx.vertx();
     private final CertificateAuthority authority = CertificateAuthority.create();
 
     @TempDir
     Path directory;
 
-    @AfterEach
-    void closeVertx() {
-        vertx.close().await();
+    private Vertx vertx;
+
+    @BeforeEach
+    void useVertx(Vertx vertx) {
+        this.vertx = vertx;
     }
 
     @Test
@@ -67,7 +71,7 @@ class SecureClientIT {
                 JsonObject.of("name", "w3", "id", "x", "url", second));
         TrivetClient client =
                 clientOf(serve(authority.server("w1"), JsonObject.of("nodes", nodes, "leaders", JsonArray.of("w2"))));
-        awaitTrue(() -> client.admin().cluster().await().containsKey("second"));
+        awaitInCluster(() -> client.admin().cluster().await().containsKey("second"));
         assertEquals(0, plainConnections.get());
     }
 
@@ -80,7 +84,7 @@ class SecureClientIT {
                 CertificateAuthority.create().server("w1").alsoTrusting(authority.certificate()))) {
             TrivetClient client = clientOf(serve(wrong, new JsonObject()));
             WriteOptions brief = new WriteOptions().setTimeout(Duration.ofMillis(400));
-            awaitTrue(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
+            awaitInCluster(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
                     .getMessage()
                     .contains("TLS failed"));
         }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.CONFLICT;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.STORED;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
@@ -8,6 +9,7 @@ import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.Waits;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
@@ -51,7 +53,7 @@ class CommitPipelineTest {
 
     @Test
     void pipelinedStatementsBothCommit() {
-        twoInFlight("bad", "good").forEach(StoreTestLoop::await);
+        twoInFlight("bad", "good").forEach(Waits::await);
         assertEquals(List.of("bad", "good"), database.keys());
     }
 
@@ -63,8 +65,7 @@ class CommitPipelineTest {
         all.add(store.commit(write(P, entry(first, 1, 1, "v"))));
         database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
         all.add(store.commit(write(P, entry(second, 1, 1, "v"))));
-        StoreTestLoop.eventually(
-                store.loop(), () -> Future.succeededFuture(store.store().stats().inFlight() == 2));
+        store.loop().awaitThat(() -> Future.succeededFuture(store.store().stats().inFlight() == 2));
         database.sql(blocker, "commit");
         return all;
     }
@@ -101,15 +102,15 @@ class CommitPipelineTest {
                 write(P + 1, entry("a", 1, 1, "elsewhere")),
                 ReplicaStorage.Write.acceptorState(P, TestRows.promised(6), false),
                 write(P, entry("b", 1, 1, "b1")));
-        all.forEach(StoreTestLoop::await);
+        all.forEach(Waits::await);
         assertEquals(before + 1, store.store().commitCount());
-        assertEquals(TestRows.promised(6), StoreTestLoop.await(store.recover()).get(P));
+        assertEquals(TestRows.promised(6), await(store.recover()).get(P));
         assertEquals(List.of("a", "b", "a"), database.keys());
     }
 
     @Test
     void storesTheHighestStampOfAKeyInABatch() {
-        StoreTestLoop.await(store.commit(write(P, entry("stored", 5, 5, "v"))));
+        await(store.commit(write(P, entry("stored", 5, 5, "v"))));
         List<Future<CommitResult>> all = together(
                 write(P, entry("a", 1, 2, "two"), entry("stored", 5, 5, "other")),
                 write(P, entry("a", 1, 3, "three"), entry("stored", 5, 5, "v")),
@@ -135,7 +136,7 @@ class CommitPipelineTest {
                 ReplicaStorage.Write.removal(P, Bytes.utf8("before"), TestRows.stamp(1, 1)),
                 ReplicaStorage.Write.removal(P, Bytes.utf8("after"), TestRows.stamp(1, 1)),
                 write(P, entry("last", 1, 1, "v")));
-        all.forEach(StoreTestLoop::await);
+        all.forEach(Waits::await);
         assertEquals(List.of("last"), database.keys());
     }
 
@@ -146,7 +147,7 @@ class CommitPipelineTest {
             writes.add(write(P, entry("key-" + i, 1, 1, "v")));
         }
         long before = store.store().commitCount();
-        together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(StoreTestLoop::await);
+        together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(Waits::await);
         assertEquals(before + 3, store.store().commitCount());
         assertEquals(600, store.store().stats().rows());
     }
@@ -158,7 +159,7 @@ class CommitPipelineTest {
             entries[i] = entry("key-" + i, 1, 1, "v".repeat(10_000));
         }
         long before = store.store().commitCount();
-        StoreTestLoop.await(store.commit(write(P, entries)));
+        await(store.commit(write(P, entries)));
         assertEquals(before + 1, store.store().commitCount());
         assertEquals(1_000, database.keys().size());
     }
@@ -175,6 +176,6 @@ class CommitPipelineTest {
     }
 
     private static List<List<RowStatus>> outcomes(List<Future<CommitResult>> all) {
-        return all.stream().map(StoreTestLoop::await).map(CommitResult::rows).toList();
+        return all.stream().map(Waits::await).map(CommitResult::rows).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,7 +25,7 @@ class DamagedDatabaseIT {
     void reportsACorruptPageAsDamage() throws IOException {
         try (PostgresServer server = PostgresServer.temporary()) {
             TestDatabase database = new TestDatabase(server);
-            StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
+            await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
             String file = database.sql(
                             "select current_setting('data_directory') || '/' || pg_relation_filepath('rows')")
                     .get(0)

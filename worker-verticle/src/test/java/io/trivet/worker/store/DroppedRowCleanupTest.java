@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,11 +35,11 @@ class DroppedRowCleanupTest {
         for (int i = 0; i < rows; i++) {
             entries[i] = entry("key-" + i, 1, 1, "v");
         }
-        StoreTestLoop.await(store.commit(write(partition, entries)));
+        await(store.commit(write(partition, entries)));
     }
 
     private static void clear(EventLoopStore store, int partition) {
-        StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(partition, TestRows.promised(3), true)));
+        await(store.commit(ReplicaStorage.Write.acceptorState(partition, TestRows.promised(3), true)));
     }
 
     @Test
@@ -63,7 +64,7 @@ class DroppedRowCleanupTest {
         fill(store, P, 100);
         fill(store, P + 1, 5);
         clear(store, P);
-        StoreTestLoop.await(store.close());
+        await(store.close());
         EventLoopStore next = database.start(1, SMALL_PAGES, Optional.empty()).connect();
         database.await(LEFT + 5);
         fill(next, P, 2);

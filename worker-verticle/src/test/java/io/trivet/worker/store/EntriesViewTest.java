@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
 import static io.trivet.core.data.TestRows.write;
@@ -29,7 +30,7 @@ class EntriesViewTest {
     }
 
     private Row entry(io.trivet.core.data.Row.Entry entry) {
-        StoreTestLoop.await(store.commit(write(4, entry)));
+        await(store.commit(write(4, entry)));
         List<Row> rows = database.sql("select * from entries");
         assertEquals(1, rows.size());
         return rows.get(0);

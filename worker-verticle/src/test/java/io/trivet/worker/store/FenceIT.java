@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -58,7 +59,7 @@ class FenceIT {
 
     private void assertFenced(Function<EventLoopStore, Future<?>> request) {
         EventLoopStore store = database.start().connect();
-        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        await(store.commit(write(P, entry("a", 1, 1, "v"))));
         database.sql("update fences set fence = fence + 1");
         assertEquals(Kind.FENCED, StoreTestLoop.failure(request.apply(store)).kind());
         assertEquals(Kind.FENCED, StoreTestLoop.failure(store.checkFence()).kind(), "the failure is permanent");
@@ -79,13 +80,13 @@ class FenceIT {
     void reconnectingFencesOffThePreviousStore() {
         WorkerRun process = database.start();
         EventLoopStore first = process.connect();
-        StoreTestLoop.await(first.commit(write(P, entry("a", 1, 1, "v"))));
+        await(first.commit(write(P, entry("a", 1, 1, "v"))));
         EventLoopStore second = process.connect();
-        assertTrue(StoreTestLoop.await(second.read(P, List.of(Bytes.utf8("a"))))
+        assertTrue(await(second.read(P, List.of(Bytes.utf8("a"))))
                 .get(0)
                 .isPresent());
-        assertThrows(AssertionError.class, () -> StoreTestLoop.await(first.checkFence()));
-        assertThrows(AssertionError.class, () -> StoreTestLoop.await(first.commit(write(P, entry("b", 1, 1, "v")))));
+        assertThrows(AssertionError.class, () -> await(first.checkFence()));
+        assertThrows(AssertionError.class, () -> await(first.commit(write(P, entry("b", 1, 1, "v")))));
         assertEquals(second.store().commitCount(), first.store().commitCount());
     }
 
@@ -94,7 +95,7 @@ class FenceIT {
     void aHungStatementIsTerminatedAndNeverCommits() {
         WorkerRun frozen = database.start();
         EventLoopStore old = frozen.connect();
-        StoreTestLoop.await(old.commit(write(P, entry("a", 1, 1, "v"))));
+        await(old.commit(write(P, entry("a", 1, 1, "v"))));
         PgConnection blocker = database.session();
         database.sql(blocker, "begin; select * from rows for update");
         Future<?> hanging = old.commit(write(P, entry("a", 1, 2, "late"), entry("b", 1, 1, "late")));
@@ -105,7 +106,7 @@ class FenceIT {
         assertEquals(List.of("a"), database.keys());
         assertEquals(
                 1,
-                StoreTestLoop.await(next.read(P, List.of(Bytes.utf8("a"))))
+                await(next.read(P, List.of(Bytes.utf8("a"))))
                         .get(0)
                         .orElseThrow()
                         .stamp()
@@ -116,7 +117,7 @@ class FenceIT {
     @Test
     void aStatementThatCannotBeTerminatedBlocksTheStart() {
         EventLoopStore old = database.start().connect();
-        StoreTestLoop.await(old.commit(write(P, entry("a", 1, 1, "v"))));
+        await(old.commit(write(P, entry("a", 1, 1, "v"))));
         PgConnection blocker = database.session();
         database.sql(blocker, "begin; select * from rows for update");
         Future<?> hanging = old.commit(write(P, entry("a", 1, 2, "late")));
@@ -135,7 +136,7 @@ class FenceIT {
         StoreTestLoop.failure(hanging);
         assertEquals(
                 1,
-                StoreTestLoop.await(next.read(P, List.of(Bytes.utf8("a"))))
+                await(next.read(P, List.of(Bytes.utf8("a"))))
                         .get(0)
                         .orElseThrow()
                         .stamp()
@@ -153,8 +154,8 @@ class FenceIT {
         assertEquals(Kind.UNAVAILABLE, StoreTestLoop.failure(hanging).kind());
         assertFalse(starting.isComplete());
         database.reset();
-        EventLoopStore next = StoreTestLoop.await(starting).connect();
-        assertTrue(StoreTestLoop.await(next.read(P, List.of(Bytes.utf8("a"))))
+        EventLoopStore next = await(starting).connect();
+        assertTrue(await(next.read(P, List.of(Bytes.utf8("a"))))
                 .get(0)
                 .isPresent());
     }
@@ -167,7 +168,7 @@ class FenceIT {
                 StoreTestLoop.failure(old.connecting(0, old.startState().lineage()));
         assertEquals(Kind.NOT_OURS, refused.kind());
         assertTrue(refused.getMessage().contains("another process has started on"), refused.getMessage());
-        StoreTestLoop.await(present.checkFence());
+        await(present.checkFence());
         long fence = database.sql("select fence from fences").get(0).getLong(0);
         assertEquals(3, fence, "made by the first start, raised by the second and by its lane");
     }
@@ -177,12 +178,12 @@ class FenceIT {
         WorkerRun process = database.start();
         EventLoopStore store = process.connect();
         long before = store.store().commitCount();
-        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
-        StoreTestLoop.await(store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("x"), TestRows.stamp(1, 1))));
+        await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        await(store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("x"), TestRows.stamp(1, 1))));
         assertEquals(before + 2, store.store().commitCount());
         DatabaseLineage announced = process.lineage(store.store().commitCount());
         assertEquals(
-                announced, StoreTestLoop.await(process.connecting(0, announced)).lineageAtConnect());
+                announced, await(process.connecting(0, announced)).lineageAtConnect());
         DatabaseLineage tooMuch = process.lineage(store.store().commitCount() + 1);
         assertEquals(
                 Kind.NOT_OURS,
@@ -193,8 +194,8 @@ class FenceIT {
     void aPartitionOfAnotherLaneIsRefused() {
         EventLoopStore store =
                 database.start(3, StoreSettings.DEFAULT, Optional.empty()).connect();
-        StoreTestLoop.await(store.commit(write(-1, entry("map", 1, 1, "m"))));
-        StoreTestLoop.await(store.commit(write(3, entry("a", 1, 1, "v"))));
+        await(store.commit(write(-1, entry("map", 1, 1, "m"))));
+        await(store.commit(write(3, entry("a", 1, 1, "v"))));
         assertThrows(IllegalArgumentException.class, () -> store.store().read(P, List.of()));
         assertThrows(IllegalArgumentException.class, () -> store.store().commit(write(2, entry("a", 1, 1, "v"))));
     }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
@@ -34,11 +35,11 @@ class ListQueryTest {
     }
 
     private void store(int partition, Row.Entry... entries) {
-        StoreTestLoop.await(store.commit(write(partition, entries)));
+        await(store.commit(write(partition, entries)));
     }
 
     private PostgresStore.ListPage list(String prefix, String after, int limit) {
-        return StoreTestLoop.await(store.list(ALL, Bytes.utf8(prefix), Bytes.utf8(after), limit));
+        return await(store.list(ALL, Bytes.utf8(prefix), Bytes.utf8(after), limit));
     }
 
     private static List<String> keys(PostgresStore.ListPage listed) {
@@ -55,7 +56,7 @@ class ListQueryTest {
         assertEquals(List.of("c", "d"), keys(list("", "b", 2)));
         assertTrue(list("", "b", 2).hasMore());
         assertFalse(list("", "b", 3).hasMore());
-        assertEquals(List.of(), keys(StoreTestLoop.await(store.list(List.of(), Bytes.EMPTY, Bytes.EMPTY, 10))));
+        assertEquals(List.of(), keys(await(store.list(List.of(), Bytes.EMPTY, Bytes.EMPTY, 10))));
     }
 
     @Test
@@ -83,7 +84,7 @@ class ListQueryTest {
         assertEquals(3, list("a", "", 10).items().size());
         assertEquals(List.of("ab"), keys(list("a", "a", 1)));
         Bytes prefix = Bytes.of(new byte[] {'a', -1});
-        PostgresStore.ListPage high = StoreTestLoop.await(store.list(ALL, prefix, Bytes.EMPTY, 10));
+        PostgresStore.ListPage high = await(store.list(ALL, prefix, Bytes.EMPTY, 10));
         assertEquals(
                 List.of(highest),
                 high.items().stream().map(RpcResponse.ListedKey::key).toList());
@@ -100,10 +101,10 @@ class ListQueryTest {
                 expiring("later", Long.MAX_VALUE - 1),
                 entry("kept", 1, 1, "v"));
         store(1, entry("emptied", 1, 1, "v"));
-        StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
+        await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
         assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "includes recently expired keys");
         assertEquals(
-                List.of("kept", "later"), keys(StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
+                List.of("kept", "later"), keys(await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
     }
 
     private static Row.Entry expiring(String key, long at) {
@@ -119,7 +120,7 @@ class ListQueryTest {
         RpcResponse.ListedKey without = list("", "", 10).items().get(0);
         assertEquals(Optional.empty(), without.value());
         assertEquals(5, without.size());
-        PostgresStore.ListPage listed = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
+        PostgresStore.ListPage listed = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
         assertEquals(Optional.of(Bytes.utf8("value")), listed.items().get(0).value());
         assertEquals(stamp(1, 1), without.etag());
         assertEquals(7, without.version());
@@ -132,10 +133,10 @@ class ListQueryTest {
         String half = "v".repeat(600_000);
         store(0, entry("a", 1, 1, half), entry("b", 1, 1, half));
         store(1, entry("c", 1, 1, half), entry("d", 1, 1, half));
-        PostgresStore.ListPage first = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
+        PostgresStore.ListPage first = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
         assertEquals(List.of("a", "b"), keys(first));
         assertTrue(first.hasMore());
-        PostgresStore.ListPage rest = StoreTestLoop.await(store.listUnexpired(ALL, Bytes.utf8("b"), 10, true));
+        PostgresStore.ListPage rest = await(store.listUnexpired(ALL, Bytes.utf8("b"), 10, true));
         assertEquals(List.of("c", "d"), keys(rest));
         assertFalse(rest.hasMore());
         assertEquals(4, list("", "", 10).items().size());

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
 import static io.trivet.core.data.TestRows.write;
-import static io.trivet.worker.store.StoreTestLoop.await;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

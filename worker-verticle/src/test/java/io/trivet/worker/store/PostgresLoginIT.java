@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,7 +115,7 @@ final class PostgresLoginIT {
     @Test
     void verifiesTheHostAsItIsConfigured() throws IOException {
         serve(certificateFor("localhost"));
-        StoreTestLoop.await(connect(login(withTls().put("POSTGRES_HOST", "localhost"))));
+        await(connect(login(withTls().put("POSTGRES_HOST", "localhost"))));
         assertRefused(withTls(), "POSTGRES_HOST");
 
         serve(certificateFor("127.0.0.1"));
@@ -124,7 +125,7 @@ final class PostgresLoginIT {
     @Test
     void logsInOnlyWithATrustedClientCertificate() throws IOException {
         serve(AUTHORITY.server("db"));
-        StoreTestLoop.await(connect(login(withClientCertificate())));
+        await(connect(login(withClientCertificate())));
 
         assertRefused(withTls().put("POSTGRES_USER", "certified"), "set POSTGRES_CERT");
         assertRefused(plain().put("POSTGRES_USER", "certified"), "set POSTGRES_CA");
@@ -140,7 +141,7 @@ final class PostgresLoginIT {
     void newConnectionsUseRenewedFilesAndOldConnectionsStay() throws IOException {
         serve(AUTHORITY.server("db"));
         PostgresLogin login = login(withClientCertificate());
-        PgConnection old = StoreTestLoop.await(connect(login));
+        PgConnection old = await(connect(login));
 
         CertificateAuthority next = CertificateAuthority.create();
         serve(next.server("db"));
@@ -210,9 +211,7 @@ final class PostgresLoginIT {
 
     private void awaitReload(PostgresLogin login) {
         login.watch(loop.vertx());
-        StoreTestLoop.eventually(
-                loop,
-                () -> loop.vertx()
+        loop.awaitThat(() -> loop.vertx()
                         .timer(200)
                         .compose(due -> connect(login))
                         .map(true)

@@ -1,11 +1,13 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.Waits;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.data.Bytes;
 import io.trivet.postgres.PostgresServer;
@@ -47,7 +49,7 @@ class PostgresOutageIT {
 
     @Test
     void aServerRestartClosesTheStoreButKeepsData() {
-        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        await(store.commit(write(P, entry("a", 1, 1, "v"))));
         server.stop();
         assertEquals(Kind.UNAVAILABLE, StoreTestLoop.failure(store.checkFence()).kind());
         assertEquals(
@@ -59,13 +61,11 @@ class PostgresOutageIT {
                 StoreTestLoop.failure(process.connecting(0, process.lineage(1))).kind());
         server.start();
         EventLoopStore again = process.connect(0, process.lineage(1));
-        assertTrue(StoreTestLoop.await(again.read(P, List.of(Bytes.utf8("a"))))
+        assertTrue(await(again.read(P, List.of(Bytes.utf8("a"))))
                 .get(0)
                 .isPresent());
-        StoreTestLoop.await(again.commit(write(P, entry("b", 1, 1, "v"))));
-        StoreTestLoop.eventually(
-                process.loop(),
-                () -> process.database().size().map(size -> true).otherwise(false));
+        await(again.commit(write(P, entry("b", 1, 1, "v"))));
+        process.loop().awaitThat(() -> process.database().size().map(size -> true).otherwise(false));
     }
 
     @Test
@@ -74,7 +74,7 @@ class PostgresOutageIT {
         for (int i = 0; i < 3_000; i++) {
             all.add(store.commit(write(P, entry("key-" + i, 1, 1, "v"))));
         }
-        StoreTestLoop.await(all.get(500));
+        await(all.get(500));
         server.kill();
         StoreTestLoop.failure(store.checkFence());
         server.start();
@@ -100,10 +100,10 @@ class PostgresOutageIT {
         connected.loop().get(() -> Future.succeededFuture());
         assertFalse(asked.stream().anyMatch(Future::isComplete));
         server.unpause();
-        asked.forEach(StoreTestLoop::await);
+        asked.forEach(Waits::await);
         assertEquals(
                 2,
-                StoreTestLoop.await(connected.read(P, List.of(Bytes.utf8("a"))))
+                await(connected.read(P, List.of(Bytes.utf8("a"))))
                         .get(0)
                         .orElseThrow()
                         .stamp()
@@ -129,10 +129,10 @@ class PostgresOutageIT {
         int rows = database.keys().size();
         assertEquals(
                 rows,
-                StoreTestLoop.await(again.listKeys(P, -1, Bytes.EMPTY, 10))
+                await(again.listKeys(P, -1, Bytes.EMPTY, 10))
                         .keys()
                         .size());
-        StoreTestLoop.await(again.commit(write(P, entry("b", 1, 1, "v"))));
+        await(again.commit(write(P, entry("b", 1, 1, "v"))));
         assertEquals(rows + 1, database.keys().size(), "the old store committed nothing later");
     }
 
@@ -155,9 +155,7 @@ class PostgresOutageIT {
             database.sql(
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",
                     session);
-            StoreTestLoop.eventually(
-                    connected.loop(),
-                    () -> connected.store().checkFence().map(own -> false).otherwise(true));
+            connected.loop().awaitThat(() -> connected.store().checkFence().map(own -> false).otherwise(true));
             assertEquals(
                     Kind.UNAVAILABLE,
                     StoreTestLoop.failure(connected.commit(write(P, entry("a", 1, 1, "v"))))

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,7 +46,7 @@ class PostgresServerCheckIT {
             assertTrue(failure.getMessage().contains(setting + " is " + value), failure.getMessage());
         }
         StoreSettings trusting = StoreSettings.DEFAULT.allowingDataLoss();
-        StoreTestLoop.await(
+        await(
                 database.start(1, trusting, Optional.empty()).connect().checkFence());
     }
 
@@ -76,7 +77,7 @@ class PostgresServerCheckIT {
         database.sql("create function look() returns trigger language plpgsql as"
                 + " $$ begin insert into seen values (current_setting('" + setting + "')); return null; end $$");
         database.sql("create trigger looking after update on fences for each row execute function look()");
-        StoreTestLoop.await(store.saveLastSeen(Optional.empty(), List.of()));
+        await(store.saveLastSeen(Optional.empty(), List.of()));
         return database.sql("select value from seen").get(0).getString(0);
     }
 
@@ -86,7 +87,7 @@ class PostgresServerCheckIT {
         database.sql("alter role current_user set default_transaction_read_only = on");
         database.sql("alter role current_user set statement_timeout = 1");
         WorkerRun process = database.start();
-        StoreTestLoop.await(process.connect().saveLastSeen(Optional.empty(), List.of()));
+        await(process.connect().saveLastSeen(Optional.empty(), List.of()));
     }
 
     /** pg_dump holds an access share lock on every table until it finishes. */
@@ -98,8 +99,8 @@ class PostgresServerCheckIT {
         for (Row table : database.sql("select tablename from pg_tables where schemaname = 'public'")) {
             database.sql(dump, "lock table " + table.getString(0) + " in access share mode");
         }
-        StoreTestLoop.await(process.connect().saveLastSeen(Optional.empty(), List.of()));
-        StoreTestLoop.await(database.start().connect().saveLastSeen(Optional.empty(), List.of()));
+        await(process.connect().saveLastSeen(Optional.empty(), List.of()));
+        await(database.start().connect().saveLastSeen(Optional.empty(), List.of()));
         database.sql(dump, "rollback");
     }
 }

@@ -2,7 +2,6 @@ package io.trivet.worker.store;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.StorageScanContract;
-import io.vertx.core.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -18,10 +17,5 @@ class PostgresStoreTest extends StorageScanContract {
     @Override
     protected ReplicaStorage store() {
         return store;
-    }
-
-    @Override
-    protected <T> T await(Future<T> future) {
-        return StoreTestLoop.await(future);
     }
 }

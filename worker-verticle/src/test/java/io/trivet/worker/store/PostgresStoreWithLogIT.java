@@ -5,7 +5,6 @@ import io.trivet.core.consensus.replica.StorageScanContract;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TestRows;
-import io.vertx.core.Future;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +44,5 @@ class PostgresStoreWithLogIT extends StorageScanContract {
         for (int i = 0; i < 2; i++) {
             await(store.commit(ReplicaStorage.Write.rows(write.partition(), Optional.empty(), rows)));
         }
-    }
-
-    @Override
-    protected <T> T await(Future<T> future) {
-        return StoreTestLoop.await(future);
     }
 }

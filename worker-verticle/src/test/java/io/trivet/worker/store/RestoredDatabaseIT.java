@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -51,7 +52,7 @@ class RestoredDatabaseIT {
     private static DatabaseLineage commitTimes(WorkerRun process, int commits) {
         EventLoopStore store = process.connect();
         for (int step = 1; step <= commits; step++) {
-            StoreTestLoop.await(store.commit(write(P, entry("a", 1, step, "v"))));
+            await(store.commit(write(P, entry("a", 1, step, "v"))));
         }
         return process.lineage(store.store().commitCount());
     }

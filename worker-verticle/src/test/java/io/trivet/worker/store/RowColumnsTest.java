@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.OLDER_ID;
 import static io.trivet.core.data.TestRows.SOME_ID;
 import static io.trivet.core.data.TestRows.stamp;
@@ -58,14 +59,14 @@ class RowColumnsTest {
         List<Row.Entry> entries = List.of(new Row.Entry(key, row));
         assertEquals(List.of(RowStatus.STORED), commit(entries), "stored");
         assertEquals(
-                row, StoreTestLoop.await(store.read(P, List.of(key))).get(0).orElseThrow());
+                row, await(store.read(P, List.of(key))).get(0).orElseThrow());
         assertEquals(List.of(RowStatus.STORED), commit(entries), "storing the same row again succeeds");
-        long digest = StoreTestLoop.await(store.digests(P)).get(RowDigest.bucket(key));
+        long digest = await(store.digests(P)).get(RowDigest.bucket(key));
         assertEquals(RowDigest.of(key, row, 0), digest);
     }
 
     private List<RowStatus> commit(List<Row.Entry> entries) {
-        return StoreTestLoop.await(store.commit(write(P, entries.toArray(Row.Entry[]::new))))
+        return await(store.commit(write(P, entries.toArray(Row.Entry[]::new))))
                 .rows();
     }
 

@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import static io.trivet.worker.store.StoreTestLoop.await;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.consensus.protocol.ReplicaResponse;

@@ -1,9 +1,10 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.awaitThat;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.write;
-import static io.trivet.worker.store.StoreTestLoop.await;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -170,9 +171,10 @@ class RowLogTest {
     }
 
     private void killWhenBlocked(Future<?> work) {
-        while (!work.isComplete()) {
+        awaitThat(() -> {
             database.sql("select pg_terminate_backend(pid, 5000) " + BLOCKED);
-        }
+            return work.isComplete();
+        });
         assertTrue(work.failed());
     }
 

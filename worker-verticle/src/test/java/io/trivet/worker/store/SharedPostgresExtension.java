@@ -23,11 +23,18 @@ final class SharedPostgresExtension implements ParameterResolver {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
         PostgresServer server = test.getRoot()
                 .getStore(NAMESPACE)
-                .computeIfAbsent(
-                        PostgresServer.class, shared -> PostgresServer.temporary(SETTINGS), PostgresServer.class);
+                .computeIfAbsent(PostgresServer.class, shared -> startServer(), PostgresServer.class);
         TestDatabase database = test.getStore(NAMESPACE)
                 .computeIfAbsent(TestDatabase.class, own -> new TestDatabase(server), TestDatabase.class);
         database.empty();
         return database;
+    }
+
+    private static PostgresServer startServer() {
+        PostgresServer server = PostgresServer.temporary(SETTINGS);
+        try (TestDatabase database = new TestDatabase(server)) {
+            database.makeLoginsCheap();
+        }
+        return server;
     }
 }

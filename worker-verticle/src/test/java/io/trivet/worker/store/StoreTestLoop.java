@@ -1,20 +1,18 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
+import java.time.Duration;
+import io.trivet.fixture.Waits;
 import io.trivet.core.Scheduler;
 import io.trivet.scheduler.VertxScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** An event loop, with helpers that block the test thread until a result arrives. */
 final class StoreTestLoop implements AutoCloseable {
-    private static final long LIMIT_SECONDS = 30;
-
     private final Vertx vertx = Vertx.vertx();
     private final Context context = vertx.getOrCreateContext();
     private final Scheduler scheduler =
@@ -45,27 +43,9 @@ final class StoreTestLoop implements AutoCloseable {
         return (StoreException) await(failed);
     }
 
-    static <T> T await(Future<T> future) {
-        try {
-            return future.toCompletionStage().toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new AssertionError(e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new AssertionError("not completed within " + LIMIT_SECONDS + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
-    }
-
     /** Polls the condition on the event loop until it holds. */
-    static void eventually(StoreTestLoop loop, Supplier<Future<Boolean>> condition) {
-        long begun = System.nanoTime();
-        while (!loop.get(condition)) {
-            if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
-                throw new AssertionError("the condition never became true");
-            }
-        }
+    void awaitThat(Supplier<Future<Boolean>> condition) {
+        Waits.within(Duration.ofSeconds(30)).until(() -> get(condition));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.trivet.worker.store;
 
+import java.time.Duration;
+import io.trivet.fixture.Waits;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
@@ -20,7 +22,6 @@ import org.slf4j.LoggerFactory;
 final class TestDatabase implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TestDatabase.class);
     private static final int LANES = 1;
-    private static final long LIMIT_NANOS = 20_000_000_000L;
 
     private final PostgresServer server;
     private final StoreTestLoop loop = new StoreTestLoop();
@@ -86,6 +87,13 @@ final class TestDatabase implements AutoCloseable {
         }));
     }
 
+    /** Tests log in often, and each login hashes the password 4,096 times. Since version 16, once is possible. */
+    void makeLoginsCheap() {
+        PostgresAccess access = server.superuserAccess();
+        sql(session(), "select set_config(name, '1', false) from pg_settings where name = 'scram_iterations';"
+                + " alter role " + access.user() + " password '" + access.password() + "'");
+    }
+
     /** Terminates all other sessions and drops all tables. */
     void empty() {
         sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
@@ -103,12 +111,7 @@ final class TestDatabase implements AutoCloseable {
 
     /** Repeats the query until it returns a row. */
     void await(String request) {
-        long begun = System.nanoTime();
-        while (sql(request).isEmpty()) {
-            if (System.nanoTime() - begun > LIMIT_NANOS) {
-                throw new AssertionError("the query never returned a row: " + request);
-            }
-        }
+        Waits.within(Duration.ofSeconds(20)).alias(request).until(() -> !sql(request).isEmpty());
     }
 
     /** Changes a server setting until {@link #reset}. */
@@ -129,7 +132,7 @@ final class TestDatabase implements AutoCloseable {
     }
 
     WorkerRun start(int lanes, StoreSettings settings, Optional<UUID> identityToReset) {
-        return StoreTestLoop.await(starting(lanes, settings, identityToReset));
+        return Waits.await(starting(lanes, settings, identityToReset));
     }
 
     Future<WorkerRun> starting() {
@@ -142,7 +145,7 @@ final class TestDatabase implements AutoCloseable {
 
     WorkerRun start(PgConnectOptions options) {
         WorkerRun process = new WorkerRun(newLoop(), options, StoreSettings.DEFAULT, LANES);
-        return StoreTestLoop.await(process.start(Optional.empty()));
+        return Waits.await(process.start(Optional.empty()));
     }
 
     private StoreTestLoop newLoop() {
@@ -207,7 +210,7 @@ final class TestDatabase implements AutoCloseable {
         }
 
         EventLoopStore connect(int lane, DatabaseLineage known) {
-            return new EventLoopStore(loop, StoreTestLoop.await(connecting(lane, known)));
+            return new EventLoopStore(loop, Waits.await(connecting(lane, known)));
         }
 
         Future<PostgresStore> connecting(int lane, DatabaseLineage known) {

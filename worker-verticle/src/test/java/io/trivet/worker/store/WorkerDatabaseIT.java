@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.promised;
@@ -72,7 +73,7 @@ class WorkerDatabaseIT {
         for (int lane = 0; lane < 3; lane++) {
             EventLoopStore store = three.connect(lane, three.startState().lineage());
             for (int i = 0; i <= lane; i++) {
-                StoreTestLoop.await(store.commit(write(lane, entry("a" + i, 1, 1, "v"))));
+                await(store.commit(write(lane, entry("a" + i, 1, 1, "v"))));
             }
         }
         WorkerDatabase.StartState two = start(2).startState();
@@ -86,20 +87,20 @@ class WorkerDatabaseIT {
     void changingTheLaneCountKeepsDataAndFencesOldLanes() {
         WorkerRun three = start(3);
         EventLoopStore last = three.connect(2, three.startState().lineage());
-        StoreTestLoop.await(last.commit(ReplicaStorage.Write.acceptorState(2, promised(3), false)));
-        StoreTestLoop.await(last.commit(write(2, entry("a", 1, 1, "v"))));
+        await(last.commit(ReplicaStorage.Write.acceptorState(2, promised(3), false)));
+        await(last.commit(write(2, entry("a", 1, 1, "v"))));
         long fence = fence(2);
         WorkerRun two = start(2);
         assertEquals(fence + 1, fence(2), "the fence of a retired lane is raised too");
         EventLoopStore first = two.connect(0, two.startState().lineage());
-        assertEquals(Map.of(2, promised(3)), StoreTestLoop.await(first.recover()));
-        assertTrue(StoreTestLoop.await(
+        assertEquals(Map.of(2, promised(3)), await(first.recover()));
+        assertTrue(await(
                         first.read(2, List.of(entry("a", 1, 1, "v").key())))
                 .get(0)
                 .isPresent());
         assertEquals(
                 Map.of(),
-                StoreTestLoop.await(two.connect(1, two.startState().lineage()).recover()));
+                await(two.connect(1, two.startState().lineage()).recover()));
     }
 
     private WorkerRun start(int lanes) {
@@ -120,8 +121,7 @@ class WorkerDatabaseIT {
         StoreTestLoop.failure(store.checkFence());
         // The old process reconnects briefly to check who owns the database.
         database.await("select 1 from pg_stat_activity where application_name like 'trivet %' having count(*) = 1");
-        StoreTestLoop.eventually(
-                old.loop(), () -> Future.succeededFuture(!old.exitReasons().isEmpty()));
+        old.loop().awaitThat(() -> Future.succeededFuture(!old.exitReasons().isEmpty()));
         assertTrue(
                 old.exitReasons().get(0).contains("another process has started on"),
                 old.exitReasons().get(0));
@@ -131,9 +131,9 @@ class WorkerDatabaseIT {
     void savedMapAndLineagesAreOverwrittenOnlyByNewerValues() {
         EventLoopStore store = database.start().connect();
         DatabaseLineage further = new DatabaseLineage(OTHER, 3, 30, 2, 100);
-        StoreTestLoop.await(store.saveLastSeen(Optional.of(map(5)), List.of(further)));
-        StoreTestLoop.await(store.saveLastSeen(Optional.of(map(4)), List.of(new DatabaseLineage(OTHER, 2, 20, 1, 90))));
-        StoreTestLoop.await(store.saveLastSeen(Optional.empty(), List.of(new DatabaseLineage(OTHER, 3, 31, 9, 100))));
+        await(store.saveLastSeen(Optional.of(map(5)), List.of(further)));
+        await(store.saveLastSeen(Optional.of(map(4)), List.of(new DatabaseLineage(OTHER, 2, 20, 1, 90))));
+        await(store.saveLastSeen(Optional.empty(), List.of(new DatabaseLineage(OTHER, 3, 31, 9, 100))));
         WorkerDatabase.StartState state = database.start().startState();
         assertEquals(Optional.of(map(5)), state.map());
         assertEquals(Map.of(OTHER, further), state.seenLineages());
@@ -147,7 +147,7 @@ class WorkerDatabaseIT {
                 new DatabaseLineage(OTHER, 2, 20, 1, 110),
                 new DatabaseLineage(OTHER, 4, 40, 3, 90),
                 new DatabaseLineage(OTHER, 4, 41, 4, 120));
-        lineages.forEach(lineage -> StoreTestLoop.await(store.saveLastSeen(Optional.empty(), List.of(lineage))));
+        lineages.forEach(lineage -> await(store.saveLastSeen(Optional.empty(), List.of(lineage))));
         DatabaseLineage merged =
                 lineages.stream().reduce(DatabaseLineage::merge).orElseThrow();
         assertEquals(Map.of(OTHER, merged), database.start().startState().seenLineages());
@@ -171,9 +171,9 @@ class WorkerDatabaseIT {
     void resettingTheIdentityErasesDataButKeepsTheMap() {
         WorkerRun old = database.start();
         EventLoopStore store = old.connect();
-        StoreTestLoop.await(store.commit(ReplicaStorage.Write.acceptorState(P, promised(3), false)));
-        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
-        StoreTestLoop.await(store.saveLastSeen(Optional.of(map(5)), List.of()));
+        await(store.commit(ReplicaStorage.Write.acceptorState(P, promised(3), false)));
+        await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        await(store.saveLastSeen(Optional.of(map(5)), List.of()));
         WorkerRun fresh = database.start(
                 1, StoreSettings.DEFAULT, Optional.of(old.startState().lineage().identity()));
         assertNotEquals(
@@ -181,7 +181,7 @@ class WorkerDatabaseIT {
                 fresh.startState().lineage().identity());
         assertEquals(1, fresh.startState().lineage().incarnation());
         assertEquals(Optional.of(map(5)), fresh.startState().map());
-        assertEquals(Map.of(), StoreTestLoop.await(fresh.connect().recover()));
+        assertEquals(Map.of(), await(fresh.connect().recover()));
         assertEquals(List.of(), database.keys());
     }
 
@@ -191,7 +191,7 @@ class WorkerDatabaseIT {
         UUID second = start(first);
         assertEquals(second, start(first));
         EventLoopStore store = database.start().connect();
-        StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+        await(store.commit(write(P, entry("a", 1, 1, "v"))));
         assertEquals(second, start(first));
         assertEquals(List.of("a"), database.keys());
     }
@@ -214,7 +214,7 @@ class WorkerDatabaseIT {
 
     @Test
     void migratesAnOlderSchema() {
-        StoreTestLoop.await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
+        await(database.start().connect().commit(write(P, entry("a", 1, 2, "kept"))));
         database.sql("drop function passed_over");
         database.sql("create table room (filler text)");
         database.sql("drop table log, checkpoints");
@@ -223,7 +223,7 @@ class WorkerDatabaseIT {
         EventLoopStore store = database.start().connect();
         assertEquals(
                 List.of(SUPERSEDED),
-                StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))))
+                await(store.commit(write(P, entry("a", 1, 1, "v"))))
                         .rows());
     }
 
@@ -248,12 +248,12 @@ class WorkerDatabaseIT {
                     database.options().setDatabase("plain").setUser("plain").setPassword("plain");
             WorkerRun old = database.start(plain);
             EventLoopStore store = old.connect();
-            StoreTestLoop.await(store.commit(write(P, entry("a", 1, 1, "v"))));
+            await(store.commit(write(P, entry("a", 1, 1, "v"))));
             EventLoopStore next = database.start(plain).connect();
             StoreTestLoop.failure(store.checkFence());
             assertEquals(
                     1,
-                    StoreTestLoop.await(next.digests(P)).stream()
+                    await(next.digests(P)).stream()
                             .filter(bucket -> bucket != 0)
                             .count());
         } finally {
@@ -265,7 +265,7 @@ class WorkerDatabaseIT {
     @Test
     void theSizeIsEstimated() {
         WorkerRun process = database.start();
-        StoreTestLoop.await(process.connect().commit(write(P, entry("a", 1, 1, "v"), entry("b", 1, 1, "v"))));
+        await(process.connect().commit(write(P, entry("a", 1, 1, "v"), entry("b", 1, 1, "v"))));
         database.sql("analyze rows");
         WorkerDatabase.Size size = process.loop().get(() -> process.database().size());
         assertEquals(2, size.rows());
@@ -278,9 +278,7 @@ class WorkerDatabaseIT {
         database.sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
                 + " where application_name = 'trivet anchor'");
         database.await("select 1 from pg_locks where locktype = 'advisory' and granted");
-        StoreTestLoop.eventually(
-                process.loop(),
-                () -> process.database().size().map(size -> true).otherwise(false));
+        process.loop().awaitThat(() -> process.database().size().map(size -> true).otherwise(false));
         assertEquals(List.of(), process.exitReasons());
     }
 }

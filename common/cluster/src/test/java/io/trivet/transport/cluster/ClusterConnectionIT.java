@@ -1,5 +1,6 @@
 package io.trivet.transport.cluster;
 
+import static io.trivet.fixture.Waits.await;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,10 +81,6 @@ final class ClusterConnectionIT {
         await(Future.join(
                 connections.stream().map(connection -> connection.stop(local)).toList()));
         await(local.close());
-    }
-
-    private static <T> T await(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(30, SECONDS);
     }
 
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
@@ -227,7 +223,7 @@ final class ClusterConnectionIT {
     void aPortThatIsTakenFailsTheStart() throws Exception {
         try (ServerSocket taken = new ServerSocket(seedNodes.get(0).port(), 1, InetAddress.getByName("127.0.0.1"))) {
             ClusterConnection connection = connection(0, new RecordingListener());
-            ExecutionException failed = assertThrows(ExecutionException.class, () -> await(connection.start(local)));
+            AssertionError failed = assertThrows(AssertionError.class, () -> await(connection.start(local)));
             assertTrue(failed.getCause().getMessage().contains("" + taken.getLocalPort()), failed::getMessage);
         }
     }

@@ -2,6 +2,9 @@ package io.trivet.transport.cluster;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.Optional;
+import java.time.Duration;
+import io.trivet.fixture.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,11 +15,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** Starts and controls a {@link ClusterTestMain} process, and collects its events. */
 final class ClusterTestProcess implements AutoCloseable {
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String name;
     private final Process process;
@@ -67,7 +69,6 @@ final class ClusterTestProcess implements AutoCloseable {
         if (line.startsWith(ClusterTestMain.EVENT_PREFIX)) {
             events.add(line.substring(ClusterTestMain.EVENT_PREFIX.length()));
         }
-        notifyAll();
     }
 
     String name() {
@@ -79,33 +80,23 @@ final class ClusterTestProcess implements AutoCloseable {
         return events.size();
     }
 
-    synchronized boolean hasReported(String prefix, int since) {
-        return events.stream().skip(since).anyMatch(line -> line.startsWith(prefix));
+    boolean hasReported(String prefix, int since) {
+        return find(prefix, since).isPresent();
+    }
+
+    private synchronized Optional<String> find(String prefix, int since) {
+        return events.stream().skip(since).filter(line -> line.startsWith(prefix)).findFirst();
     }
 
     /** Waits for an event with this prefix, and returns the rest of its line. */
-    String await(String prefix, int since) throws InterruptedException {
-        return awaitLine(line -> line.startsWith(prefix), prefix, since)
+    String await(String prefix, int since) {
+        return Waits.within(TIMEOUT)
+                .alias(prefix)
+                .timeoutMessage(this::output)
+                .until(() -> find(prefix, since), Optional::isPresent)
+                .orElseThrow()
                 .substring(prefix.length())
                 .trim();
-    }
-
-    private synchronized String awaitLine(Predicate<String> wanted, String what, int since)
-            throws InterruptedException {
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
-        int next = since;
-        while (true) {
-            for (; next < events.size(); next++) {
-                if (wanted.test(events.get(next))) {
-                    return events.get(next);
-                }
-            }
-            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-            if (left <= 0) {
-                throw new AssertionError("Timed out waiting for the event: " + what + "\n" + output());
-            }
-            wait(left);
-        }
     }
 
     /** The complete output, for failure messages. */

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.Vertx;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@ExtendWith(VertxExtension.class)
 class ClusterTlsSettingsTest {
     private static ClusterSettings read(JsonObject json) {
         return ClusterSettings.read(Configuration.read(json, Map.of(), List.of(ClusterSettings.GROUP)));
@@ -21,8 +24,7 @@ class ClusterTlsSettingsTest {
 
     @Test
     @Timeout(60)
-    void aNodeBeyondLoopbackRefusesToStartWithoutCertificates() {
-        Vertx vertx = Vertx.vertx();
+    void aNodeBeyondLoopbackRefusesToStartWithoutCertificates(Vertx vertx) {
         ClusterConnection connection = new ClusterConnection(
                 "n", read(JsonObject.of("CLUSTER_HOST", "192.0.2.1")), new ClusterPortsTest.NoListener());
 
@@ -33,7 +35,6 @@ class ClusterTlsSettingsTest {
 
         assertTrue(message.contains("deploy/certs create"), message);
         connection.stop(vertx).await();
-        vertx.close().await();
     }
 
     @Test

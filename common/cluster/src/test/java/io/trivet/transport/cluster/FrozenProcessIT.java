@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.awaitility.core.ConditionTimeoutException;
 import io.trivet.certs.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,17 +61,16 @@ final class FrozenProcessIT {
         return ClusterTestProcess.start("n" + number, ports.get(number), all, "-Dcertificates=" + certificates);
     }
 
-    private static String session(ClusterTestProcess child) throws InterruptedException {
+    private static String session(ClusterTestProcess child) {
         return child.await("joined", 0);
     }
 
     private static void awaitRoundTrips(
-            ClusterTestProcess a, String sessionOfA, ClusterTestProcess b, String sessionOfB)
-            throws InterruptedException {
+            ClusterTestProcess a, String sessionOfA, ClusterTestProcess b, String sessionOfB) {
         try {
             a.await("answered " + b.name() + " " + sessionOfA + " " + sessionOfB, 0);
             b.await("answered " + a.name() + " " + sessionOfB + " " + sessionOfA, 0);
-        } catch (AssertionError e) {
+        } catch (ConditionTimeoutException e) {
             throw new AssertionError(a.output() + "\n\n" + b.output(), e);
         }
     }
@@ -148,7 +148,7 @@ final class FrozenProcessIT {
         return Long.parseLong(child.await("io ", mark));
     }
 
-    private static String latestSession(ClusterTestProcess child) throws InterruptedException {
+    private static String latestSession(ClusterTestProcess child) {
         String session = child.await("joined", 0);
         for (int since = 0; child.hasReported("joined", since); since++) {
             session = child.await("joined", since);

@@ -2,6 +2,8 @@ package io.trivet.transport.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.trivet.settings.HostPort;
@@ -20,21 +22,20 @@ import org.junit.jupiter.api.Timeout;
 
 /** Starts three Hazelcast members, and lets the first one watch the others. */
 @Timeout(60)
+@ExtendWith(VertxExtension.class)
 final class ProcessExitDetectorIT {
     private final List<HostPort> endpoints = new ArrayList<>();
     private final List<HazelcastInstance> members = new ArrayList<>();
     private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
-    private Vertx vertx;
 
     @BeforeEach
-    void startThree() throws Exception {
+    void startThree(Vertx vertx) throws Exception {
         for (int i = 0; i < 3; i++) {
             endpoints.add(new HostPort("127.0.0.1", ClusterTestPorts.choose()));
         }
         for (int i = 0; i < 3; i++) {
             members.add(start(i));
         }
-        vertx = Vertx.vertx();
         ProcessExitDetector.watch(members.get(0), vertx.getOrCreateContext(), ended::add);
     }
 
@@ -58,7 +59,6 @@ final class ProcessExitDetectorIT {
     @AfterEach
     void stopAll() {
         members.forEach(member -> member.getLifecycleService().terminate());
-        vertx.close();
     }
 
     /** The connection closes before the exit, so a false report would come first. */

@@ -74,7 +74,7 @@ final class SeedNodesIT {
         return child;
     }
 
-    private static void awaitOneCluster(ClusterTestProcess... all) throws InterruptedException {
+    private static void awaitOneCluster(ClusterTestProcess... all) {
         for (ClusterTestProcess one : all) {
             one.await("members " + all.length, 0);
         }

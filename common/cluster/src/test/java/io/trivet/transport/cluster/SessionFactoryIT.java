@@ -2,6 +2,9 @@ package io.trivet.transport.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -10,21 +13,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@ExtendWith(VertxExtension.class)
 class SessionFactoryIT {
     private final BlockingQueue<Throwable> all = new LinkedBlockingQueue<>();
     private final BlockingQueue<Throwable> errors = new LinkedBlockingQueue<>();
     private final Handler<Throwable> unhandled = SessionFactory.ignoringFailedWrites(errors::add);
-    private final Vertx vertx = Vertx.vertx().exceptionHandler(failure -> {
-        unhandled.handle(failure);
-        all.add(failure);
-    });
+    private Vertx vertx;
 
-    @AfterEach
-    void close() {
-        vertx.close();
+    @BeforeEach
+    void collectFailures(Vertx vertx) {
+        this.vertx = vertx.exceptionHandler(failure -> {
+            unhandled.handle(failure);
+            all.add(failure);
+        });
     }
 
     /** Behaves like the promise in Vert.x's {@code OutboundDeliveryContext}. */

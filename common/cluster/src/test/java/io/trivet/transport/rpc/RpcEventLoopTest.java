@@ -3,6 +3,9 @@ package io.trivet.transport.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.vertx.junit5.VertxTestContext;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.core.Scheduler;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.transport.message.EventBusAddresses;
@@ -17,31 +20,23 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests on real event loops that each endpoint runs callbacks only on its own loop. */
+@ExtendWith(VertxExtension.class)
 class RpcEventLoopTest {
     private static final int LOOPS = 3;
     private static final int REQUESTS = 1_000;
 
-    private final Vertx vertx = Vertx.vertx();
     private final RpcEndpointRegistry registry =
             new RpcEndpointRegistry(new DisconnectedTransport(), RpcLimits.DEFAULT, MemoryBudget.ofHeap());
 
-    @AfterEach
-    void close() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
-    }
-
     @Test
-    void handlersAndCallbacksRunOnTheEndpointsEventLoop() throws Exception {
+    void handlersAndCallbacksRunOnTheEndpointsEventLoop(Vertx vertx, VertxTestContext test) {
         List<Loop> loops = IntStream.range(0, LOOPS).mapToObj(Loop::new).toList();
-        Future<?> done = Future.all(loops.stream().map(vertx::deployVerticle).toList())
+        Future.all(loops.stream().map(vertx::deployVerticle).toList())
                 .compose(
-                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList()));
-
-        done.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList())).onComplete(test.succeedingThenComplete());
     }
 
     /** An endpoint whose callbacks assert that they run on its event loop. */

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.junit5.VertxTestContext;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.http.endpoint.LongPollEndpoint.LongPoll;
@@ -13,103 +17,90 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the reads of long polls. */
+@ExtendWith(VertxExtension.class)
 class LongPollReadQueueTest {
     private static final int MAX = 64;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final LongPollReadQueue reads = new LongPollReadQueue(vertx);
     private final List<Promise<ApiResponse>> open = new ArrayList<>();
+    private Vertx vertx;
+    private LongPollReadQueue reads;
 
-    @AfterEach
-    void close() throws Exception {
-        vertx.close().await(20, TimeUnit.SECONDS);
+    @BeforeEach
+    void createQueue(Vertx vertx) {
+        this.vertx = vertx;
+        reads = new LongPollReadQueue(vertx);
     }
 
-    private Future<ApiResponse> startSlowRead() {
-        return reads.read(() -> {
-            Promise<ApiResponse> answer = Promise.promise();
-            open.add(answer);
-            return answer.future();
-        });
+    private void startSlowReads() {
+        for (int i = 0; i < MAX; i++) {
+            reads.read(() -> Future.future(open::add));
+        }
     }
 
-    private <T> T onLoop(java.util.concurrent.Callable<Future<T>> task) throws Exception {
-        Promise<T> done = Promise.promise();
-        vertx.getOrCreateContext()
-                .runOnContext(turn -> Future.succeededFuture()
-                        .compose(now -> {
-                            try {
-                                return task.call();
-                            } catch (Exception e) {
-                                return Future.failedFuture(e);
-                            }
-                        })
-                        .onComplete(done));
-        return done.future().await(20, TimeUnit.SECONDS);
+    private LongPoll newLongPoll() {
+        return new LongPoll(vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+    }
+
+    private void onLoop(VertxTestContext test, VertxTestContext.ExecutionBlock steps) {
+        vertx.runOnContext(turn -> test.verify(steps));
     }
 
     /** The stack would overflow if each read started the next one recursively. */
     @Test
-    void handlesManyReadsThatFailImmediately() throws Exception {
-        AtomicInteger answered = new AtomicInteger();
-        onLoop(() -> {
-            for (int i = 0; i < MAX; i++) {
-                startSlowRead();
-            }
+    void handlesManyReadsThatFailImmediately(VertxTestContext test) {
+        onLoop(test, () -> {
+            AtomicInteger answered = new AtomicInteger();
+            startSlowReads();
             for (int i = 0; i < 100_000; i++) {
                 reads.read(LongPoll::notReadInTime).onFailure(late -> answered.incrementAndGet());
             }
             assertEquals(0, answered.get());
             open.get(0).complete(ApiResponse.of(200));
-            return Future.succeededFuture();
+            assertEquals(100_000, answered.get());
+            test.completeNow();
         });
-        assertEquals(100_000, answered.get());
     }
 
     /** Vert.x timer ids start at 0, so 0 cannot stand for "no timer". */
     @Test
-    void aLongPollCancelsOnlyItsOwnTimers() throws Exception {
+    void aLongPollCancelsOnlyItsOwnTimers(VertxTestContext test) {
         long first = vertx.setPeriodic(60_000, tick -> {});
-        onLoop(() -> {
-            LongPoll wait =
-                    new LongPoll(vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+        onLoop(test, () -> {
+            LongPoll wait = newLongPoll();
             Future<ApiResponse> answer = wait.respondWithin(60_000);
             wait.readKey();
-            return answer;
+            answer.onComplete(test.succeeding(response -> test.verify(() -> {
+                assertTrue(vertx.cancelTimer(first));
+                test.completeNow();
+            })));
         });
-        assertTrue(vertx.cancelTimer(first));
     }
 
     /** The awaited change may be among the missed ones. */
     @Test
-    void aLongPollRereadsAfterMissedChanges() throws Exception {
-        ApiResponse response = onLoop(() -> {
-            LongPoll wait =
-                    new LongPoll(vertx, late -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
-            Future<ApiResponse> answer = wait.respondWithin(60_000);
+    void aLongPollRereadsAfterMissedChanges(VertxTestContext test) {
+        onLoop(test, () -> {
+            LongPoll wait = newLongPoll();
+            wait.respondWithin(60_000).expecting(response -> response.status() == 200).onComplete(test.succeedingThenComplete());
             wait.onEvent(new WatchEvent.Gap());
-            return answer;
         });
-        assertEquals(200, response.status());
     }
 
     @Test
-    void slowReadsDoNotBlockOthers() throws Exception {
-        ApiResponse response = onLoop(() -> {
-            for (int i = 0; i < MAX; i++) {
-                startSlowRead();
-            }
+    void slowReadsDoNotBlockOthers(VertxTestContext test) {
+        onLoop(test, () -> {
+            startSlowReads();
             Future<ApiResponse> other = reads.read(() -> Future.succeededFuture(ApiResponse.of(200)));
             assertFalse(other.isComplete());
-            return other;
+            other.onComplete(test.succeeding(response -> test.verify(() -> {
+                assertEquals(200, response.status());
+                assertEquals(MAX, open.size());
+                test.completeNow();
+            })));
         });
-        assertEquals(200, response.status());
-        assertEquals(MAX, open.size());
     }
 }

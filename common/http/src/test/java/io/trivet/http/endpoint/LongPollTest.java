@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import org.junit.jupiter.api.extension.ExtendWith;
+import io.vertx.junit5.VertxExtension;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.endpoint.LongPollEndpoint.LongPoll;
 import io.trivet.http.server.ApiResponse;
@@ -12,24 +14,16 @@ import io.trivet.http.server.ProblemType;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests a long poll that times out while its read is queued or running. */
+@ExtendWith(VertxExtension.class)
 class LongPollTest {
     private static final long LONG = 100_000;
 
-    private final Vertx vertx = Vertx.vertx();
-
-    @AfterEach
-    void close() throws Exception {
-        vertx.close().await(20, TimeUnit.SECONDS);
-    }
-
-    private Future<ApiResponse> timeOutDuring(Function<BooleanSupplier, Future<ApiResponse>> read) {
+    private static Future<ApiResponse> timeOutDuring(Vertx vertx, Function<BooleanSupplier, Future<ApiResponse>> read) {
         LongPoll wait = new LongPoll(vertx, read, Bytes.utf8("a"), false);
         Future<ApiResponse> response = wait.respondWithin(LONG);
         wait.readKey();
@@ -38,18 +32,18 @@ class LongPollTest {
     }
 
     @Test
-    void failsIfTheReadIsStillQueued() {
+    void failsIfTheReadIsStillQueued(Vertx vertx) {
         Future<ApiResponse> response =
-                timeOutDuring(late -> Promise.<ApiResponse>promise().future());
+                timeOutDuring(vertx, late -> Promise.<ApiResponse>promise().future());
         assertEquals(
                 ProblemType.OVERLOADED,
                 assertInstanceOf(ProblemException.class, response.cause()).type());
     }
 
     @Test
-    void waitsForARunningRead() {
+    void waitsForARunningRead(Vertx vertx) {
         Promise<ApiResponse> read = Promise.promise();
-        Future<ApiResponse> response = timeOutDuring(late -> {
+        Future<ApiResponse> response = timeOutDuring(vertx, late -> {
             assertFalse(late.getAsBoolean());
             return read.future();
         });

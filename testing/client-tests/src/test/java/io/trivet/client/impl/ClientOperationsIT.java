@@ -1,6 +1,6 @@
 package io.trivet.client.impl;
 
-import static io.trivet.client.Polling.awaitTrue;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -194,7 +194,7 @@ class ClientOperationsIT {
         TrivetClient client =
                 TrivetClient.create(cluster.vertx(), cluster.clientOptions().setAddresses(List.of(cluster.url("w1"))));
         try {
-            awaitTrue(() ->
+            awaitInCluster(() ->
                     !client.admin().cluster().await().getString("answered_by").equals("w1"));
             for (long round = 1; round <= 4; round++) {
                 List<Future<Long>> sums = IntStream.range(0, 32)

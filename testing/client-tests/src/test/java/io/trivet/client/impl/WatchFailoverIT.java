@@ -1,6 +1,6 @@
 package io.trivet.client.impl;
 
-import static io.trivet.client.Polling.awaitTrue;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,12 +41,12 @@ class WatchFailoverIT {
 
         client.put("a b/large", LARGE, new WriteOptions().setTtl(Duration.ofHours(1)))
                 .await();
-        awaitTrue(() -> events.stream()
+        awaitInCluster(() -> events.stream()
                 .anyMatch(event -> event.entry() != null && event.entry().text().equals(LARGE)));
         client.delete("a b/old").await();
-        awaitTrue(() -> events.contains(new KeyEvent(Type.DELETE, "a b/old", null)));
+        awaitInCluster(() -> events.contains(new KeyEvent(Type.DELETE, "a b/old", null)));
         client.touch("a b/large", Duration.ofMillis(200)).await();
-        awaitTrue(() -> events.contains(new KeyEvent(Type.EXPIRE, "a b/large", null)));
+        awaitInCluster(() -> events.contains(new KeyEvent(Type.EXPIRE, "a b/large", null)));
     }
 
     @Test
@@ -77,7 +77,7 @@ class WatchFailoverIT {
 
         // The remaining nodes still answer, but they reach no majority.
         cluster.pause("w1");
-        awaitTrue(() -> views.stream().noneMatch(KeyView::isConnected));
+        awaitInCluster(() -> views.stream().noneMatch(KeyView::isConnected));
     }
 
     private int round(Optional<KeyValue> entry, int ifAbsent) {
@@ -92,7 +92,7 @@ class WatchFailoverIT {
             client.delete("v/" + round % 4).await();
         }
         List<KeyValue> expected = client.list("v/").await().entries();
-        awaitTrue(() -> views.stream()
+        awaitInCluster(() -> views.stream()
                 .allMatch(view -> view.isConnected()
                         && expected.equals(List.copyOf(view.asMap().values()))));
     }

@@ -11,6 +11,7 @@ import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.trivet.fixture.Waits;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
@@ -33,7 +34,9 @@ public abstract class StorageContract {
     /** Returns a connected storage that serves all partitions and is empty at the start of each test. */
     protected abstract ReplicaStorage store();
 
-    protected abstract <T> T await(Future<T> future);
+    protected <T> T await(Future<T> future) {
+        return Waits.await(future);
+    }
 
     @Test
     void anEmptyStoreRemembersNothing() {
