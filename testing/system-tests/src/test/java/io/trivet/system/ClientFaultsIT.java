@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.system.check.IncrementTally;
+import io.trivet.system.support.TimedWait;
 import io.trivet.client.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.fixture.TestRun;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetClusterOptions;
-import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.StallMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code deploy/walk client}: clients of the library increment counters while nodes are killed and paused in turn. */
+/** Clients of the library increment counters while nodes are killed and paused in turn. */
 final class ClientFaultsIT {
     private static final int CLIENTS = 64;
     private static final List<String> COUNTERS =
@@ -87,7 +88,7 @@ final class ClientFaultsIT {
         List<Future<Void>> loops = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> Future.<Void>future(ended -> increment(number, clients.get(number), ended)))
                 .toList();
-        Cancellation.sleepUncancellably(WARM_UP);
+        TimedWait.sleep(WARM_UP);
         int from = tally.seconds();
         for (int round = 0; round < MIN_ROUNDS || tally.seconds() - from < MINUTES * 60; round++) {
             causeFault(cluster, round);
@@ -117,13 +118,13 @@ final class ClientFaultsIT {
         String node = nodes.get(round / 2 % nodes.size());
         boolean kill = (round + round / 2 + round / 8) % 2 == 0;
         int from = tally.seconds();
-        Cancellation.sleepUncancellably(REST);
+        TimedWait.sleep(REST);
         if (kill) {
             cluster.kill(node);
         } else {
             cluster.pause(node);
         }
-        Cancellation.sleepUncancellably(FAULT);
+        TimedWait.sleep(FAULT);
         cluster.heal();
         int until = tally.seconds();
         System.out.printf(

@@ -1,5 +1,15 @@
 package io.trivet.system;
 
+import io.trivet.system.load.SteadyLoad;
+import io.trivet.system.cluster.ReportedStatus;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.check.ClientSeconds;
+import io.trivet.system.load.BulkKeys;
+import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.support.TimedWait;
+import io.trivet.system.cluster.ClusterInspector;
+import io.trivet.system.support.ProgressLog;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.local.tools.StallMonitor;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
@@ -8,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -156,7 +165,7 @@ class HealingIT {
         long since = System.nanoTime();
         CompletableFuture<Void> commandDone = CompletableFuture.runAsync(command, commands);
         killWhileMoving(activeController);
-        awaitCommand(commandDone);
+        TimedWait.join(TIMEOUT, commandDone);
         TimedWait.until("rebalancing with " + what, TIMEOUT, () -> {
             load.check();
             return fixture.inspector().statuses().stream()
@@ -204,14 +213,6 @@ class HealingIT {
                 "Active controller after %.1f s: %s.",
                 ProgressLog.secondsSince(killed),
                 fixture.inspector().status().activeController().orElse("none yet"));
-    }
-
-    private static void awaitCommand(CompletableFuture<Void> commandDone) {
-        try {
-            commandDone.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof AssertionError error ? error : new AssertionError(e.getCause());
-        }
     }
 
     private static Optional<String> imbalance(ReportedStatus status, List<String> workers) {

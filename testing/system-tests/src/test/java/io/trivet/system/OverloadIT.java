@@ -3,6 +3,14 @@ package io.trivet.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.system.load.OverloadWatchers;
+import io.trivet.system.load.LivenessPoller;
+import io.trivet.system.support.TimedWait;
+import io.trivet.system.cluster.TestHttpClient;
+import io.trivet.system.load.OverloadClients;
+import io.trivet.system.load.MeasuredTimes;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,15 +32,15 @@ class OverloadIT {
     private static final long IDLE_BYTES = 256 << 10;
 
     private ClusterFixture fixture;
-    private CrowdClients crowd;
-    private CrowdWatchers watchers;
+    private OverloadClients clients;
+    private OverloadWatchers watchers;
     private List<NodeUnderTest> nodes;
 
     @BeforeEach
     void open() throws IOException {
         fixture = new ClusterFixture(1, 4, Path.of("target", "overload-logs"));
-        crowd = new CrowdClients(fixture.loop().vertx());
-        watchers = new CrowdWatchers(fixture.loop().vertx());
+        clients = new OverloadClients(fixture.loop().vertx());
+        watchers = new OverloadWatchers(fixture.loop().vertx());
         nodes = fixture.cluster().nodes();
     }
 
@@ -42,24 +50,24 @@ class OverloadIT {
     }
 
     @Test
-    void noCrowdStopsANodeOrDamagesAValue() throws IOException {
+    void noOverloadStopsANodeOrDamagesAValue() throws IOException {
         fixture.run(() -> {
             fixture.start("Starting a new cluster in " + fixture.cluster().location());
             importOnColdCluster();
-            await(() -> crowd.writeSharedKeys(nodes.get(0)).mapEmpty());
+            await(() -> clients.writeSharedKeys(nodes.get(0)).mapEmpty());
             assertLiveDuring(nodes, this::readOneValue);
-            await(() -> crowd.sendUnfinishedHeaders(nodes.get(0)).mapEmpty());
+            await(() -> clients.sendUnfinishedHeaders(nodes.get(0)).mapEmpty());
             await(() -> watchers.watch(nodes).mapEmpty());
             assertLiveDuring(nodes, this::burstWithWatchers);
             await(() -> watchers.stopWatching().mapEmpty());
             burstWithPausedWorker();
-            fixture.log("All %d large values are intact.", await(() -> crowd.readEverything(nodes.get(1))));
+            fixture.log("All %d large values are intact.", await(() -> clients.readEverything(nodes.get(1))));
             nodes.forEach(this::awaitBudgetReleased);
         });
     }
 
     private void importOnColdCluster() {
-        MeasuredTimes results = await(() -> crowd.firstImport(nodes.get(0)));
+        MeasuredTimes results = await(() -> clients.firstImport(nodes.get(0)));
         fixture.log("The 1,000 puts of the first batch: %s.", results);
         // If the machine stalls, the operations in flight may time out. Their number grows with each success.
         assertTrue(
@@ -68,15 +76,15 @@ class OverloadIT {
     }
 
     private void readOneValue() {
-        MeasuredTimes answers = await(() -> crowd.readOneValue(nodes));
-        fixture.log("%d clients read the same value: %s.", CrowdClients.CLIENTS, answers);
+        MeasuredTimes answers = await(() -> clients.readOneValue(nodes));
+        fixture.log("%d clients read the same value: %s.", OverloadClients.CLIENTS, answers);
         answers.assertOnly(200, 503);
     }
 
     private void burstWithWatchers() {
-        CrowdClients.Burst burst = burst("With " + CrowdWatchers.COUNT + " watchers", nodes, 20, MIN_SERVED);
+        OverloadClients.Burst burst = burst("With " + OverloadWatchers.COUNT + " watchers", nodes, 20, MIN_SERVED);
         assertTrue(burst.served().size() >= MIN_SERVED, "clients served");
-        assertEquals(CrowdWatchers.COUNT * 9 / 10, watchers.notifiedWatchers(), "reading watchers that got events");
+        assertEquals(OverloadWatchers.COUNT * 9 / 10, watchers.notifiedWatchers(), "reading watchers that got events");
     }
 
     private void burstWithPausedWorker() {
@@ -86,14 +94,14 @@ class OverloadIT {
         fixture.cluster().unpause(List.of("w4"));
     }
 
-    private CrowdClients.Burst burst(String when, List<NodeUnderTest> through, int seconds, int minServed) {
+    private OverloadClients.Burst burst(String when, List<NodeUnderTest> through, int seconds, int minServed) {
         long start = System.nanoTime();
-        CrowdClients.Burst burst = await(() -> crowd.burst(through, Duration.ofSeconds(seconds), minServed));
+        OverloadClients.Burst burst = await(() -> clients.burst(through, Duration.ofSeconds(seconds), minServed));
         fixture.log(
                 "%s: %d of %d clients were served in %d s.",
                 when,
                 burst.served().size(),
-                CrowdClients.CLIENTS,
+                OverloadClients.CLIENTS,
                 Duration.ofNanos(System.nanoTime() - start).toSeconds());
         fixture.log("  first requests: %s", burst.first());
         fixture.log("  all requests: %s", burst.all());
@@ -125,6 +133,6 @@ class OverloadIT {
     }
 
     private <T> T await(Supplier<Future<T>> work) {
-        return TimedWait.result("the crowd", TIMEOUT, fixture.loop().submit(work));
+        return Waits.await("the clients", TIMEOUT, fixture.loop().submit(work));
     }
 }

@@ -4,6 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.system.cluster.LocalCliDriver;
+import io.trivet.system.load.UnretriedLoad;
+import io.trivet.system.load.OpenWatch;
+import io.trivet.system.support.TimedWait;
+import io.trivet.system.cluster.HostShell;
+import io.trivet.system.attack.SecuredNode;
+import io.trivet.system.attack.NodeAttacks;
 import io.trivet.auth.StoredToken;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;

@@ -1,5 +1,5 @@
 /**
- * Fault tests on clusters of real processes. Start reading at {@code CrashIT} for scripted faults (deploy/fixture), or at
- * {@code ChaosRun} for random faults (deploy/chaos).
+ * Fault tests on clusters of real processes. Start reading at {@code CrashIT} for scripted faults, or at
+ * {@code ChaosIT} for random faults. {@code ClusterFixture} combines a cluster, load and checks from the subpackages.
  */
 package io.trivet.system;

@@ -1,0 +1,2 @@
+/** Malformed HTTP requests, and attacks on the ports of a secured node. */
+package io.trivet.system.attack;

@@ -1,0 +1,34 @@
+package io.trivet.system.chaos;
+
+import io.trivet.simulation.mutant.Mutants;
+import io.trivet.simulation.mutant.SourcePatch;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A deliberate safety bug that {@code ChaosIT} must detect on a real cluster. */
+public record ChaosMutant(String name, String text, SourcePatch patch) {
+    static final List<ChaosMutant> ALL = List.of(
+            new ChaosMutant(
+                    "early-answer",
+                    "an acceptor answers before the commit",
+                    SourcePatch.in("AcceptorDecision").replace("return storage.commit(write).map(toResponse);", """
+                            storage.commit(write);
+                            var stored = write.rows().stream().map(row -> ReplicaStorage.RowStatus.STORED).toList();
+                            return Future.succeededFuture(toResponse.apply(new CommitResult(stored)));""")),
+            fromSimulation("unconfirmed", "a read is not confirmed"),
+            fromSimulation("lower-ballot", "an acceptor takes a lower ballot"),
+            fromSimulation("believing", "a leader trusts a row that no quorum stores"),
+            fromSimulation("no-wipe", "a joining replica keeps its old rows"));
+
+    private static ChaosMutant fromSimulation(String name, String mutant) {
+        return new ChaosMutant(name, mutant, Mutants.named(mutant).patch());
+    }
+
+    public static ChaosMutant named(String name) {
+        return ALL.stream()
+                .filter(mutation -> mutation.name.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No mutant is called '" + name + "'. There are: "
+                        + ALL.stream().map(ChaosMutant::name).collect(Collectors.joining(", "))));
+    }
+}

@@ -1,0 +1,385 @@
+package io.trivet.system.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.trivet.system.support.TimedWait;
+import io.trivet.fixture.TestRun;
+import io.trivet.local.LocalCluster;
+import io.trivet.local.TlsMode;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.postgres.PostgresAccess;
+import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
+import io.trivet.system.cluster.HostShell.Result;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Runs a cluster with deploy/local, in a temporary directory and on free ports. */
+public final class LocalTestCluster implements ClusterUnderTest {
+    /** Matches the output of an {@code add} that registered the worker but failed to start it in time. */
+    private static final Pattern UNFINISHED = Pattern.compile(" did not start\\.|Still starting");
+
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Matches a running process in the output of {@code deploy/local status}. */
+    private static final Pattern PROCESS = Pattern.compile(" pid (\\d+)");
+
+    public static final List<String> PROGRAM =
+            List.of(TestRun.INSTALLATION.resolve("bin/trivet").toString(), "local");
+
+    private static final int CONTROLLER_PORT_STEP = 100;
+    private static final int MAX_WORKERS = 9;
+    /**
+     * Keeps all derived ports below the ephemeral range. Otherwise an outgoing connection could take the port of a
+     * worker that is added later.
+     */
+    private static final int MIN_BASE_PORT = 9_000;
+
+    private static final int MAX_BASE_PORT = 12_500;
+    private static final List<Integer> PORT_OFFSETS = List.of(0, 10_000, 20_000);
+    private static final int PORT_ATTEMPTS = 50;
+
+    private final LocalCliDriver local;
+    private final Path directory;
+    private final Path data;
+    private final int controllers;
+    private final int port;
+    private final WorkerSet workerSet;
+    private final boolean clocks;
+    private boolean closed;
+
+    public LocalTestCluster(int controllers, int workers) throws IOException {
+        this(controllers, workers, PROGRAM, false);
+    }
+
+    /**
+     * @param program deploy/local or a replacement for it
+     * @param clocks whether the program includes {@link ClockOffset#PATCH}
+     */
+    public LocalTestCluster(int controllers, int workers, List<String> program, boolean clocks) throws IOException {
+        this.clocks = clocks;
+        this.controllers = controllers;
+        this.port = findBasePort(controllers);
+        this.workerSet = new WorkerSet(port, workers);
+        directory = Files.createTempDirectory("trivet-system-test").toRealPath();
+        // PostgreSQL needs access, and runs as another user if the test runs as root.
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        data = directory.resolve("data");
+        local = new LocalCliDriver(program, data);
+        // Clean up even if the test is interrupted.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    }
+
+    @Override
+    public List<NodeUnderTest> nodes() {
+        return Stream.concat(controllers().stream(), workers().stream()).toList();
+    }
+
+    @Override
+    public List<NodeUnderTest> controllers() {
+        return IntStream.range(0, controllers)
+                .mapToObj(i -> new NodeUnderTest("c" + (i + 1), port + i * CONTROLLER_PORT_STEP))
+                .toList();
+    }
+
+    public List<NodeUnderTest> workers() {
+        return workerSet.all();
+    }
+
+    public NodeUnderTest node(String name) {
+        return nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no node " + name));
+    }
+
+    @Override
+    public List<String> workersWithData() {
+        return workerSet.withData();
+    }
+
+    /** Whether there are ports for another worker. */
+    public boolean hasRoom() {
+        return workerSet.hasRoom();
+    }
+
+    public Path data() {
+        return data;
+    }
+
+    private Path postgres(String worker) {
+        return data.resolve(ClusterUnderTest.databaseOf(worker));
+    }
+
+    @Override
+    public PostgresAccess postgresOf(String worker) {
+        return PostgresServer.in(postgres(worker)).access();
+    }
+
+    @Override
+    public String location() {
+        return data + ", ports from " + port;
+    }
+
+    @Override
+    public void start() {
+        start(TlsMode.parse(System.getProperty("tls", TlsMode.OFF.text())));
+    }
+
+    public void start(TlsMode tls) {
+        local.setStorageThreads(MAX_WORKERS, Integer.getInteger("threads", 1));
+        run(
+                "-d",
+                "--tls",
+                tls.text(),
+                "--port",
+                Integer.toString(port),
+                "--workers",
+                Integer.toString(workerSet.all().size()),
+                "--controllers",
+                Integer.toString(controllers));
+    }
+
+    /** Adds a worker and waits until it is ready. */
+    public NodeUnderTest add() {
+        run("add");
+        return workerSet.grow();
+    }
+
+    /** Adds a worker while faults are active. Restarts the worker if it was registered but has exited. */
+    public NodeUnderTest addWithRetries(Duration limit) {
+        local.retry(limit, () -> {
+            Result result = local.tryRun("add");
+            if (!UNFINISHED.matcher(result.text()).find()) {
+                LocalCliDriver.assertSucceeded(result, "add");
+            }
+        });
+        NodeUnderTest added = workerSet.grow();
+        if (ProcessFaults.process(data.resolve(added.name())).isEmpty()) {
+            local.retry(limit, () -> run("start", added.name()));
+        }
+        return added;
+    }
+
+    public void retry(Duration limit, Runnable command) {
+        local.retry(limit, command);
+    }
+
+    /** Drains the worker first if necessary. */
+    public void remove(String worker) {
+        run("remove", worker);
+        workerSet.remove(worker);
+    }
+
+    /** Kills a worker and its database permanently. */
+    public void lose(String worker) {
+        run("kill", worker, ClusterUnderTest.databaseOf(worker));
+        workerSet.lose(worker);
+    }
+
+    /** Starts the worker with an empty database and waits until it is ready. */
+    public void replace(String worker) {
+        run("replace", "-d", worker);
+        workerSet.replace(worker);
+    }
+
+    /**
+     * Sends SIGKILL without deploy/local, which often takes longer than the change that the test wants to interrupt.
+     */
+    public void killDirectly(String name) {
+        ProcessFaults.process(data.resolve(name)).ifPresent(process -> process.kill(KILL_TIMEOUT));
+    }
+
+    @Override
+    public void pause(List<String> names) {
+        names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(ProcessControl::pause));
+    }
+
+    @Override
+    public void unpause(List<String> names) {
+        names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(ProcessControl::unpause));
+    }
+
+    @Override
+    public void kill(List<String> names) {
+        names.forEach(this::killDirectly);
+    }
+
+    @Override
+    public void start(List<String> names) {
+        run(Stream.concat(Stream.of("start"), names.stream()).toArray(String[]::new));
+    }
+
+    @Override
+    public Optional<BiConsumer<String, Integer>> clocks() {
+        return clocks ? Optional.of((node, seconds) -> ClockOffset.set(data.resolve(node), seconds)) : Optional.empty();
+    }
+
+    /** Runs a deploy/local command, which must succeed. */
+    public void run(String... arguments) {
+        local.run(arguments);
+    }
+
+    @Override
+    public Optional<BiConsumer<String, Boolean>> disks() {
+        return Files.isExecutable(ProcessFaults.PRLIMIT) ? Optional.of(this::setDisk) : Optional.empty();
+    }
+
+    private void setDisk(String database, boolean full) {
+        ProcessFaults.setDiskFull(data.resolve(database), full);
+        if (!full && ProcessFaults.process(data.resolve(database)).isEmpty()) {
+            run("start", database);
+        }
+    }
+
+    @Override
+    public int killEverything() {
+        List<ProcessHandle> all = processes();
+        assertFalse(all.isEmpty(), "found no process to kill in the output of 'status'");
+        all.forEach(ProcessHandle::destroyForcibly);
+        TimedWait.until(
+                "waiting for all processes to exit",
+                KILL_TIMEOUT,
+                () -> Optional.of(local.tryRun("status").text())
+                        .filter(status -> PROCESS.matcher(status).find()));
+        return all.size();
+    }
+
+    /** Includes child processes. */
+    private List<ProcessHandle> processes() {
+        List<ProcessHandle> all = new ArrayList<>();
+        Matcher matcher = PROCESS.matcher(local.tryRun("status").text());
+        while (matcher.find()) {
+            ProcessHandle.of(Long.parseLong(matcher.group(1))).ifPresent(process -> {
+                all.add(process);
+                process.descendants().forEach(all::add);
+            });
+        }
+        return all;
+    }
+
+    @Override
+    public void saveDiagnostics(Path location) throws IOException {
+        FailureDiagnostics diagnostics = new FailureDiagnostics(location);
+        for (NodeUnderTest node : nodes()) {
+            diagnostics.copy(node.name() + ".log", data.resolve(node.name()).resolve("log"));
+            diagnostics.saveStatus(
+                    node, LocalCluster.findAccess(data, node.port()).orElse(HttpAccess.PLAIN));
+        }
+        for (NodeUnderTest worker : workers()) {
+            diagnostics.copy(
+                    worker.name() + "-postgres.log",
+                    PostgresServer.in(postgres(worker.name())).log());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (local.tryRun("down").code() != 0) {
+            processes().forEach(ProcessHandle::destroyForcibly);
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns a port for the first controller such that all ports derived from it are free. */
+    private static int findBasePort(int controllers) {
+        for (int i = 0; i < PORT_ATTEMPTS; i++) {
+            int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT);
+            if (PORT_OFFSETS.stream()
+                    .flatMapToInt(offset -> IntStream.range(0, controllers)
+                            .map(each -> port + offset + each * CONTROLLER_PORT_STEP)
+                            .flatMap(from -> IntStream.rangeClosed(from, from + MAX_WORKERS)))
+                    .allMatch(LocalPorts::isFree)) {
+                return port;
+            }
+        }
+        throw new IllegalStateException("Cannot find a free range of ports for the cluster.");
+    }
+
+    /** Tracks the current workers. This class is thread-safe. */
+    private static final class WorkerSet {
+        private final int port;
+
+        private final Set<Integer> workers = new TreeSet<>();
+        private final Set<Integer> lost = new TreeSet<>();
+        private int last;
+
+        /**
+         * @param port the first controller's port; worker N listens on {@code port + N}
+         */
+        WorkerSet(int port, int count) {
+            this.port = port;
+            for (int i = 0; i < count; i++) {
+                grow();
+            }
+        }
+
+        private NodeUnderTest node(int number) {
+            return new NodeUnderTest("w" + number, port + number);
+        }
+
+        private static int number(String worker) {
+            return Integer.parseInt(worker.substring(1));
+        }
+
+        /** Worker numbers are never reused. */
+        synchronized NodeUnderTest grow() {
+            workers.add(++last);
+            return node(last);
+        }
+
+        synchronized boolean hasRoom() {
+            return last < MAX_WORKERS;
+        }
+
+        synchronized void remove(String worker) {
+            workers.remove(number(worker));
+        }
+
+        synchronized void lose(String worker) {
+            lost.add(number(worker));
+        }
+
+        synchronized void replace(String worker) {
+            lost.remove(number(worker));
+        }
+
+        synchronized List<NodeUnderTest> all() {
+            return workers.stream().map(this::node).toList();
+        }
+
+        synchronized List<String> withData() {
+            return workers.stream()
+                    .filter(number -> !lost.contains(number))
+                    .map(number -> "w" + number)
+                    .toList();
+        }
+    }
+}
