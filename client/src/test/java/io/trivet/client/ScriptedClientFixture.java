@@ -1,16 +1,15 @@
 package io.trivet.client;
 
-
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
-import io.vertx.core.Handler;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
-import java.time.Duration;
-import java.util.List;
 
 /** Gives each test its own Vert.x, which closes the test's nodes and clients. */
 @ExtendWith(VertxExtension.class)
@@ -34,6 +33,11 @@ abstract class ScriptedClientFixture {
     }
 
     static void awaitThat(Callable<Boolean> condition) {
-        Awaitility.await().pollInSameThread().dontCatchUncaughtExceptions().pollInterval(Duration.ofMillis(2)).atMost(Duration.ofSeconds(30)).until(condition);
+        Awaitility.await()
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollInterval(Duration.ofMillis(2))
+                .atMost(Duration.ofSeconds(30))
+                .until(condition);
     }
 }

@@ -75,7 +75,11 @@ class ScriptedLockTest extends ScriptedClientFixture {
     @Test
     void aShortLeaseRetriesItsRenewalMoreOften() {
         onRenewal = problem(503, "unavailable");
-        Lease lease = clientOf(node(this::answer)).lock("a", SHORT).tryAcquire().await().orElseThrow();
+        Lease lease = clientOf(node(this::answer))
+                .lock("a", SHORT)
+                .tryAcquire()
+                .await()
+                .orElseThrow();
         // With the pauses of other calls, the ninth attempt would come after the loss.
         awaitThat(() -> renewals.get() >= 9 || !lease.isHeld());
         assertTrue(lease.isHeld());

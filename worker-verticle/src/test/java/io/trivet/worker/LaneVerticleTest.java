@@ -3,8 +3,6 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.membership.ClusterMembership;
@@ -18,6 +16,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Vert.x stops lanes before their parent verticle, so the lanes must wait for the leadership transfers. */
 @ExtendWith(VertxExtension.class)
@@ -82,13 +82,13 @@ class LaneVerticleTest {
 
     @Test
     void stopsOnlyAfterLeadershipsAreTransferred(Vertx vertx) throws Exception {
-            Parent parent = new Parent();
-            String deployed = vertx.deployVerticle(parent).await(SECONDS, TimeUnit.SECONDS);
-            Future<Void> ended = vertx.undeploy(deployed);
-            transferRequested.get(SECONDS, TimeUnit.SECONDS);
-            assertFalse(parent.stopped.isDone() || ended.isComplete());
-            transferred.complete();
-            ended.await(SECONDS, TimeUnit.SECONDS);
-            assertTrue(parent.stopped.isDone());
+        Parent parent = new Parent();
+        String deployed = vertx.deployVerticle(parent).await(SECONDS, TimeUnit.SECONDS);
+        Future<Void> ended = vertx.undeploy(deployed);
+        transferRequested.get(SECONDS, TimeUnit.SECONDS);
+        assertFalse(parent.stopped.isDone() || ended.isComplete());
+        transferred.complete();
+        ended.await(SECONDS, TimeUnit.SECONDS);
+        assertTrue(parent.stopped.isDone());
     }
 }

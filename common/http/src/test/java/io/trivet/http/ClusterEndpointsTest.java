@@ -208,7 +208,6 @@ class ClusterEndpointsTest {
                         "http.refused"),
                 SERVER.backend.metrics.keySet());
         SERVER.get("/health/live").is(200);
-        awaitThat(
-                () -> SERVER.backend.metrics.get("http.connections").getAsLong() == 1);
+        awaitThat(() -> SERVER.backend.metrics.get("http.connections").getAsLong() == 1);
     }
 }

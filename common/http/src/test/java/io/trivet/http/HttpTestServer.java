@@ -1,6 +1,7 @@
 package io.trivet.http;
 
 import static io.trivet.fixture.Waits.await;
+
 import io.netty.channel.ChannelOption;
 import io.trivet.auth.Authenticator;
 import io.trivet.core.routing.Gateway;

@@ -1,6 +1,7 @@
 package io.trivet.http;
 
 import static io.trivet.fixture.Waits.awaitThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

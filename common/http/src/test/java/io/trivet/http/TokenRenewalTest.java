@@ -1,8 +1,7 @@
 package io.trivet.http;
 
 import static io.trivet.fixture.Waits.awaitThat;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
+
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.NodeAuthentication;
 import io.trivet.auth.OidcNames;
@@ -17,6 +16,7 @@ import io.trivet.http.backend.WatchSettings;
 import io.trivet.settings.Configuration;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces a token in a real users file while a client keeps writing. */

@@ -1,10 +1,10 @@
 package io.trivet.http;
 
-import static io.trivet.fixture.Waits.awaitThat;
 import static io.trivet.auth.SampleUsers.CLIENT;
 import static io.trivet.auth.SampleUsers.OPERATOR;
 import static io.trivet.auth.SampleUsers.WRITER;
 import static io.trivet.auth.SampleUsers.as;
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;

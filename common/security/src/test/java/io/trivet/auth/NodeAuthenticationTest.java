@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,8 +39,7 @@ final class NodeAuthenticationTest {
         return isOpen(host, json, Map.of());
     }
 
-    private boolean isOpen(String host, JsonObject json, Map<String, String> environment)
-            throws TimeoutException {
+    private boolean isOpen(String host, JsonObject json, Map<String, String> environment) throws TimeoutException {
         AuthSettings settings = AuthSettings.read(
                 Configuration.read(json, environment, List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
         NodeAuthentication node = new NodeAuthentication(vertx, settings, Optional.empty());

@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.awaitility.core.ConditionFactory;
-import io.trivet.fixture.Waits;
 import io.trivet.fixture.ReferencePage;
+import io.trivet.fixture.Waits;
 import io.trivet.local.SingleWorkerCluster;
 import io.trivet.postgres.PostgresServer;
 import io.vertx.core.json.JsonObject;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

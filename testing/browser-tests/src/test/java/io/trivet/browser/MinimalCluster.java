@@ -1,8 +1,7 @@
 package io.trivet.browser;
 
-
-import io.trivet.fixture.Waits;
 import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.local.SingleWorkerCluster;
 import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.PostgresServer;

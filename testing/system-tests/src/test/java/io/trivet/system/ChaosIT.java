@@ -1,14 +1,14 @@
 package io.trivet.system;
 
-import io.trivet.system.chaos.ChaosMutant;
-import io.trivet.system.cluster.ClusterUnderTest;
-import io.trivet.system.cluster.LocalTestCluster;
-import io.trivet.system.check.GuaranteeViolation;
-import io.trivet.system.cluster.ComposeTestCluster;
-import io.trivet.system.cluster.ClockOffset;
-import io.trivet.system.chaos.ChaosRun;
 import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.SourcePatch;
+import io.trivet.system.chaos.ChaosMutant;
+import io.trivet.system.chaos.ChaosRun;
+import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.cluster.ClockOffset;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.ComposeTestCluster;
+import io.trivet.system.cluster.LocalTestCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.system.check.IncrementTally;
-import io.trivet.system.support.TimedWait;
 import io.trivet.client.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
@@ -13,6 +11,8 @@ import io.trivet.fixture.TestRun;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetClusterOptions;
 import io.trivet.local.tools.StallMonitor;
+import io.trivet.system.check.IncrementTally;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;

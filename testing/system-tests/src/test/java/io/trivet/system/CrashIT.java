@@ -2,10 +2,10 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.system.support.ProgressLog;
+import io.trivet.system.attack.FuzzRequests;
 import io.trivet.system.attack.HttpFuzzer;
 import io.trivet.system.load.SteadyLoad;
-import io.trivet.system.attack.FuzzRequests;
+import io.trivet.system.support.ProgressLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

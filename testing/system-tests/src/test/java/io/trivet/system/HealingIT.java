@@ -1,16 +1,16 @@
 package io.trivet.system;
 
-import io.trivet.system.load.SteadyLoad;
-import io.trivet.system.cluster.ReportedStatus;
-import io.trivet.system.cluster.LocalTestCluster;
-import io.trivet.system.check.ClientSeconds;
-import io.trivet.system.load.BulkKeys;
-import io.trivet.system.check.GuaranteeViolation;
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.ClusterInspector;
-import io.trivet.system.support.ProgressLog;
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.local.tools.StallMonitor;
+import io.trivet.system.check.ClientSeconds;
+import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.cluster.ClusterInspector;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.cluster.ReportedStatus;
+import io.trivet.system.load.BulkKeys;
+import io.trivet.system.load.SteadyLoad;
+import io.trivet.system.support.ProgressLog;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.trivet.system;
 
+import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
+import io.trivet.local.tools.StallMonitor;
+import io.trivet.system.check.ClientSeconds;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.cluster.TestHttpClient.Request;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.check.ClientSeconds;
-import io.trivet.fixture.Waits;
-import io.trivet.fixture.TestRun;
-import io.trivet.local.tools.StallMonitor;
-import io.trivet.system.cluster.TestHttpClient.Request;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -97,8 +97,7 @@ class PauseIT {
 
     /** Checks readiness, a write and a read through the node. Returns the first error. */
     private Optional<String> probe(NodeUnderTest node) {
-        return Waits.await(
-                "probing " + node, RECOVERY_TIMEOUT, fixture.loop().submit(() -> attempt(node)));
+        return Waits.await("probing " + node, RECOVERY_TIMEOUT, fixture.loop().submit(() -> attempt(node)));
     }
 
     private Future<Optional<String>> attempt(NodeUnderTest node) {

@@ -1,21 +1,21 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.CONFLICT;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.STORED;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.Waits;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
+import io.trivet.fixture.Waits;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -65,7 +65,8 @@ class CommitPipelineTest {
         all.add(store.commit(write(P, entry(first, 1, 1, "v"))));
         database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
         all.add(store.commit(write(P, entry(second, 1, 1, "v"))));
-        store.loop().awaitThat(() -> Future.succeededFuture(store.store().stats().inFlight() == 2));
+        store.loop()
+                .awaitThat(() -> Future.succeededFuture(store.store().stats().inFlight() == 2));
         database.sql(blocker, "commit");
         return all;
     }

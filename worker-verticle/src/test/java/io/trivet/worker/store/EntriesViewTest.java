@@ -1,9 +1,9 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,8 +1,8 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -82,9 +82,7 @@ class FenceIT {
         EventLoopStore first = process.connect();
         await(first.commit(write(P, entry("a", 1, 1, "v"))));
         EventLoopStore second = process.connect();
-        assertTrue(await(second.read(P, List.of(Bytes.utf8("a"))))
-                .get(0)
-                .isPresent());
+        assertTrue(await(second.read(P, List.of(Bytes.utf8("a")))).get(0).isPresent());
         assertThrows(AssertionError.class, () -> await(first.checkFence()));
         assertThrows(AssertionError.class, () -> await(first.commit(write(P, entry("b", 1, 1, "v")))));
         assertEquals(second.store().commitCount(), first.store().commitCount());
@@ -155,9 +153,7 @@ class FenceIT {
         assertFalse(starting.isComplete());
         database.reset();
         EventLoopStore next = await(starting).connect();
-        assertTrue(await(next.read(P, List.of(Bytes.utf8("a"))))
-                .get(0)
-                .isPresent());
+        assertTrue(await(next.read(P, List.of(Bytes.utf8("a")))).get(0).isPresent());
     }
 
     @Test
@@ -182,8 +178,7 @@ class FenceIT {
         await(store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("x"), TestRows.stamp(1, 1))));
         assertEquals(before + 2, store.store().commitCount());
         DatabaseLineage announced = process.lineage(store.store().commitCount());
-        assertEquals(
-                announced, await(process.connecting(0, announced)).lineageAtConnect());
+        assertEquals(announced, await(process.connecting(0, announced)).lineageAtConnect());
         DatabaseLineage tooMuch = process.lineage(store.store().commitCount() + 1);
         assertEquals(
                 Kind.NOT_OURS,

@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -103,8 +103,7 @@ class ListQueryTest {
         store(1, entry("emptied", 1, 1, "v"));
         await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
         assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "includes recently expired keys");
-        assertEquals(
-                List.of("kept", "later"), keys(await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
+        assertEquals(List.of("kept", "later"), keys(await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
     }
 
     private static Row.Entry expiring(String key, long at) {

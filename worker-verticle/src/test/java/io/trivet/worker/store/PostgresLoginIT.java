@@ -211,11 +211,8 @@ final class PostgresLoginIT {
 
     private void awaitReload(PostgresLogin login) {
         login.watch(loop.vertx());
-        loop.awaitThat(() -> loop.vertx()
-                        .timer(200)
-                        .compose(due -> connect(login))
-                        .map(true)
-                        .otherwise(false));
+        loop.awaitThat(() ->
+                loop.vertx().timer(200).compose(due -> connect(login)).map(true).otherwise(false));
     }
 
     private void assertRefused(JsonObject settings, String expected) {

@@ -1,15 +1,15 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.Waits;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.data.Bytes;
+import io.trivet.fixture.Waits;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.worker.store.StoreException.Kind;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
@@ -61,11 +61,10 @@ class PostgresOutageIT {
                 StoreTestLoop.failure(process.connecting(0, process.lineage(1))).kind());
         server.start();
         EventLoopStore again = process.connect(0, process.lineage(1));
-        assertTrue(await(again.read(P, List.of(Bytes.utf8("a"))))
-                .get(0)
-                .isPresent());
+        assertTrue(await(again.read(P, List.of(Bytes.utf8("a")))).get(0).isPresent());
         await(again.commit(write(P, entry("b", 1, 1, "v"))));
-        process.loop().awaitThat(() -> process.database().size().map(size -> true).otherwise(false));
+        process.loop()
+                .awaitThat(() -> process.database().size().map(size -> true).otherwise(false));
     }
 
     @Test
@@ -127,11 +126,7 @@ class PostgresOutageIT {
         server.unpause();
         EventLoopStore again = database.start().connect();
         int rows = database.keys().size();
-        assertEquals(
-                rows,
-                await(again.listKeys(P, -1, Bytes.EMPTY, 10))
-                        .keys()
-                        .size());
+        assertEquals(rows, await(again.listKeys(P, -1, Bytes.EMPTY, 10)).keys().size());
         await(again.commit(write(P, entry("b", 1, 1, "v"))));
         assertEquals(rows + 1, database.keys().size(), "the old store committed nothing later");
     }
@@ -155,7 +150,10 @@ class PostgresOutageIT {
             database.sql(
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",
                     session);
-            connected.loop().awaitThat(() -> connected.store().checkFence().map(own -> false).otherwise(true));
+            connected
+                    .loop()
+                    .awaitThat(() ->
+                            connected.store().checkFence().map(own -> false).otherwise(true));
             assertEquals(
                     Kind.UNAVAILABLE,
                     StoreTestLoop.failure(connected.commit(write(P, entry("a", 1, 1, "v"))))

@@ -46,8 +46,7 @@ class PostgresServerCheckIT {
             assertTrue(failure.getMessage().contains(setting + " is " + value), failure.getMessage());
         }
         StoreSettings trusting = StoreSettings.DEFAULT.allowingDataLoss();
-        await(
-                database.start(1, trusting, Optional.empty()).connect().checkFence());
+        await(database.start(1, trusting, Optional.empty()).connect().checkFence());
     }
 
     /** A role's settings override the server's. */

@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.data.TestRows.OLDER_ID;
 import static io.trivet.core.data.TestRows.SOME_ID;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -58,16 +58,14 @@ class RowColumnsTest {
     private void assertRoundTrip(Bytes key, Row row) {
         List<Row.Entry> entries = List.of(new Row.Entry(key, row));
         assertEquals(List.of(RowStatus.STORED), commit(entries), "stored");
-        assertEquals(
-                row, await(store.read(P, List.of(key))).get(0).orElseThrow());
+        assertEquals(row, await(store.read(P, List.of(key))).get(0).orElseThrow());
         assertEquals(List.of(RowStatus.STORED), commit(entries), "storing the same row again succeeds");
         long digest = await(store.digests(P)).get(RowDigest.bucket(key));
         assertEquals(RowDigest.of(key, row, 0), digest);
     }
 
     private List<RowStatus> commit(List<Row.Entry> entries) {
-        return await(store.commit(write(P, entries.toArray(Row.Entry[]::new))))
-                .rows();
+        return await(store.commit(write(P, entries.toArray(Row.Entry[]::new)))).rows();
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.awaitThat;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.write;
 import static io.trivet.fixture.Waits.await;
+import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,14 +1,15 @@
 package io.trivet.worker.store;
 
 import static io.trivet.fixture.Waits.await;
-import java.time.Duration;
-import io.trivet.fixture.Waits;
+
 import io.trivet.core.Scheduler;
+import io.trivet.fixture.Waits;
 import io.trivet.scheduler.VertxScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /** An event loop, with helpers that block the test thread until a result arrives. */

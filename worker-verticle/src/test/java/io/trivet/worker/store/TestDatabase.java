@@ -1,8 +1,7 @@
 package io.trivet.worker.store;
 
-import java.time.Duration;
-import io.trivet.fixture.Waits;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.fixture.Waits;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.vertx.core.Future;
@@ -10,6 +9,7 @@ import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +90,10 @@ final class TestDatabase implements AutoCloseable {
     /** Tests log in often, and each login hashes the password 4,096 times. Since version 16, once is possible. */
     void makeLoginsCheap() {
         PostgresAccess access = server.superuserAccess();
-        sql(session(), "select set_config(name, '1', false) from pg_settings where name = 'scram_iterations';"
-                + " alter role " + access.user() + " password '" + access.password() + "'");
+        sql(
+                session(),
+                "select set_config(name, '1', false) from pg_settings where name = 'scram_iterations';" + " alter role "
+                        + access.user() + " password '" + access.password() + "'");
     }
 
     /** Terminates all other sessions and drops all tables. */
@@ -111,7 +113,9 @@ final class TestDatabase implements AutoCloseable {
 
     /** Repeats the query until it returns a row. */
     void await(String request) {
-        Waits.within(Duration.ofSeconds(20)).alias(request).until(() -> !sql(request).isEmpty());
+        Waits.within(Duration.ofSeconds(20))
+                .alias(request)
+                .until(() -> !sql(request).isEmpty());
     }
 
     /** Changes a server setting until {@link #reset}. */

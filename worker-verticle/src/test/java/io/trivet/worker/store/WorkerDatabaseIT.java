@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import static io.trivet.fixture.Waits.await;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.promised;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -94,13 +94,10 @@ class WorkerDatabaseIT {
         assertEquals(fence + 1, fence(2), "the fence of a retired lane is raised too");
         EventLoopStore first = two.connect(0, two.startState().lineage());
         assertEquals(Map.of(2, promised(3)), await(first.recover()));
-        assertTrue(await(
-                        first.read(2, List.of(entry("a", 1, 1, "v").key())))
+        assertTrue(await(first.read(2, List.of(entry("a", 1, 1, "v").key())))
                 .get(0)
                 .isPresent());
-        assertEquals(
-                Map.of(),
-                await(two.connect(1, two.startState().lineage()).recover()));
+        assertEquals(Map.of(), await(two.connect(1, two.startState().lineage()).recover()));
     }
 
     private WorkerRun start(int lanes) {
@@ -223,8 +220,7 @@ class WorkerDatabaseIT {
         EventLoopStore store = database.start().connect();
         assertEquals(
                 List.of(SUPERSEDED),
-                await(store.commit(write(P, entry("a", 1, 1, "v"))))
-                        .rows());
+                await(store.commit(write(P, entry("a", 1, 1, "v")))).rows());
     }
 
     @Test
@@ -278,7 +274,8 @@ class WorkerDatabaseIT {
         database.sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
                 + " where application_name = 'trivet anchor'");
         database.await("select 1 from pg_locks where locktype = 'advisory' and granted");
-        process.loop().awaitThat(() -> process.database().size().map(size -> true).otherwise(false));
+        process.loop()
+                .awaitThat(() -> process.database().size().map(size -> true).otherwise(false));
         assertEquals(List.of(), process.exitReasons());
     }
 }

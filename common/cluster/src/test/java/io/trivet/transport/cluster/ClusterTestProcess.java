@@ -2,8 +2,6 @@ package io.trivet.transport.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.Optional;
-import java.time.Duration;
 import io.trivet.fixture.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,9 +9,11 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Starts and controls a {@link ClusterTestMain} process, and collects its events. */
@@ -85,7 +85,10 @@ final class ClusterTestProcess implements AutoCloseable {
     }
 
     private synchronized Optional<String> find(String prefix, int since) {
-        return events.stream().skip(since).filter(line -> line.startsWith(prefix)).findFirst();
+        return events.stream()
+                .skip(since)
+                .filter(line -> line.startsWith(prefix))
+                .findFirst();
     }
 
     /** Waits for an event with this prefix, and returns the rest of its line. */

@@ -3,9 +3,6 @@ package io.trivet.transport.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.vertx.junit5.VertxTestContext;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
 import io.trivet.core.Scheduler;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.transport.message.EventBusAddresses;
@@ -17,10 +14,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests on real event loops that each endpoint runs callbacks only on its own loop. */
 @ExtendWith(VertxExtension.class)
@@ -36,7 +36,8 @@ class RpcEventLoopTest {
         List<Loop> loops = IntStream.range(0, LOOPS).mapToObj(Loop::new).toList();
         Future.all(loops.stream().map(vertx::deployVerticle).toList())
                 .compose(
-                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList())).onComplete(test.succeedingThenComplete());
+                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList()))
+                .onComplete(test.succeedingThenComplete());
     }
 
     /** An endpoint whose callbacks assert that they run on its event loop. */

@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertx.junit5.VertxTestContext;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.vertx.junit5.VertxExtension;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.http.endpoint.LongPollEndpoint.LongPoll;
@@ -15,10 +11,14 @@ import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the reads of long polls. */
 @ExtendWith(VertxExtension.class)
@@ -85,7 +85,9 @@ class LongPollReadQueueTest {
     void aLongPollRereadsAfterMissedChanges(VertxTestContext test) {
         onLoop(test, () -> {
             LongPoll wait = newLongPoll();
-            wait.respondWithin(60_000).expecting(response -> response.status() == 200).onComplete(test.succeedingThenComplete());
+            wait.respondWithin(60_000)
+                    .expecting(response -> response.status() == 200)
+                    .onComplete(test.succeedingThenComplete());
             wait.onEvent(new WatchEvent.Gap());
         });
     }

@@ -3,10 +3,10 @@ package io.trivet.system.attack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.load.UnretriedLoad;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.load.UnretriedLoad;
+import io.trivet.system.support.TimedWait;
 import io.trivet.transport.cluster.ClusterAttacker;
 import io.trivet.transport.cluster.ClusterAttacker.Request;
 import io.vertx.core.buffer.Buffer;

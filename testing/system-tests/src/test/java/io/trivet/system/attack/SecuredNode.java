@@ -1,10 +1,10 @@
 package io.trivet.system.attack;
 
-import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.cluster.LocalTestCluster;
-import io.trivet.system.load.UnretriedLoad;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.load.UnretriedLoad;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.tls.TlsCredentials;
 import io.trivet.tls.TlsFiles;

@@ -1,14 +1,14 @@
 package io.trivet.system.chaos;
 
-import io.trivet.system.load.CheckingClient;
-import io.trivet.system.check.HttpCallMapper;
-import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.load.RetriedOperation;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
+import io.trivet.system.check.HttpCallMapper;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.cluster.TestHttpClient.Answer;
+import io.trivet.system.load.CheckingClient;
+import io.trivet.system.load.RetriedOperation;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.trivet.system.chaos;
 
-import io.trivet.system.cluster.ClusterUnderTest;
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.chaos.ChaosFault.Kind;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.support.TimedWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.trivet.system.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.trivet.system.cluster.ClockOffset;
 import io.trivet.simulation.mutant.SourcePatch;
+import io.trivet.system.cluster.ClockOffset;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

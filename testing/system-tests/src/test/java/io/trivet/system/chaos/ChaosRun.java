@@ -1,13 +1,13 @@
 package io.trivet.system.chaos;
 
 import io.trivet.system.check.CallRecorder;
+import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.ClusterInspector;
 import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.LocalTestCluster;
-import io.trivet.system.check.DatabaseChecker;
-import io.trivet.system.load.NodeRotation;
 import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.system.cluster.ClusterInspector;
+import io.trivet.system.load.NodeRotation;
 import io.trivet.system.support.ProgressLog;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.trivet.system.chaos;
 
-import io.trivet.system.support.TimedWait;
 import io.trivet.system.cluster.ClusterInspector;
 import io.trivet.system.support.ProgressLog;
+import io.trivet.system.support.TimedWait;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;

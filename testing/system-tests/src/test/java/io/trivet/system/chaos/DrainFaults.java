@@ -1,13 +1,13 @@
 package io.trivet.system.chaos;
 
-import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.ClusterUnderTest;
-import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.ClusterInspector;
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.fixture.Waits;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.ClusterInspector;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.cluster.TestHttpClient.Request;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
 import java.util.Map;

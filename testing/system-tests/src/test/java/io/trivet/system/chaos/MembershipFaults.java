@@ -1,9 +1,9 @@
 package io.trivet.system.chaos;
 
-import io.trivet.system.cluster.LocalTestCluster;
-import io.trivet.system.cluster.ClusterInspector;
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.chaos.ChaosFault.Kind;
+import io.trivet.system.cluster.ClusterInspector;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.NodeUnderTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

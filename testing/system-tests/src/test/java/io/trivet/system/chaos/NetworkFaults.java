@@ -1,8 +1,8 @@
 package io.trivet.system.chaos;
 
+import io.trivet.system.chaos.ChaosFault.Kind;
 import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.chaos.ChaosFault.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

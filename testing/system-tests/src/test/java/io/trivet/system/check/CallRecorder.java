@@ -1,17 +1,17 @@
 package io.trivet.system.check;
 
-import io.trivet.system.support.ProgressLog;
-import io.trivet.fixture.Waits;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.fixture.Waits;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.history.CheckerLimits;
 import io.trivet.simulation.history.HistoryViolation;
 import io.trivet.simulation.history.Linearizability;
 import io.trivet.simulation.history.RecordedCall;
+import io.trivet.system.support.ProgressLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;

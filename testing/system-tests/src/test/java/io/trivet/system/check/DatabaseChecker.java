@@ -1,9 +1,9 @@
 package io.trivet.system.check;
 
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.fixture.Waits;
 import io.trivet.postgres.PostgresAccess;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.check.KeyVersionChecker.Seen;
+import io.trivet.system.cluster.NodeUnderTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the checker detects each kind of violation. */

@@ -33,8 +33,7 @@ public final class ClientEventLoop implements AutoCloseable {
 
     /** Runs a short task on the event loop and waits for its result. */
     public <T> T call(Supplier<T> lookup) {
-        return Waits.await(
-                "a task on the event loop", TIMEOUT, submit(() -> Future.succeededFuture(lookup.get())));
+        return Waits.await("a task on the event loop", TIMEOUT, submit(() -> Future.succeededFuture(lookup.get())));
     }
 
     @Override

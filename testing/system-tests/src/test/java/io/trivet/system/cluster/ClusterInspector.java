@@ -1,7 +1,7 @@
 package io.trivet.system.cluster;
 
-import io.trivet.system.support.TimedWait;
 import io.trivet.fixture.Waits;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -97,7 +97,8 @@ public final class ClusterInspector {
     }
 
     public boolean settlesWithin(Duration limit) {
-        return TimedWait.poll(limit, POLL_INTERVAL, this::unsettled, Optional::isEmpty).isEmpty();
+        return TimedWait.poll(limit, POLL_INTERVAL, this::unsettled, Optional::isEmpty)
+                .isEmpty();
     }
 
     public JsonArray partitions() {

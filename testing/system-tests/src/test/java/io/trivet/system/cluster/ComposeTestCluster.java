@@ -1,10 +1,10 @@
 package io.trivet.system.cluster;
 
-import io.trivet.system.support.TimedWait;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.system.cluster.HostShell.Result;
+import io.trivet.system.support.TimedWait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

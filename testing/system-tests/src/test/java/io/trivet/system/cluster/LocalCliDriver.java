@@ -2,8 +2,8 @@ package io.trivet.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.system.support.TimedWait;
 import io.trivet.system.cluster.HostShell.Result;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,7 @@ public record LocalCliDriver(List<String> program, Path data) {
     private static final String BUSY = "Another command is running";
     private static final HostShell SHELL = new HostShell(Map.of(), TIMEOUT);
 
-    LocalCliDriver {
+    public LocalCliDriver {
         program = List.copyOf(program);
     }
 
@@ -72,7 +72,11 @@ public record LocalCliDriver(List<String> program, Path data) {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of("--data", data.toString()));
         command.addAll(List.of(arguments));
-        return TimedWait.poll(TIMEOUT, RETRY_DELAY, () -> SHELL.tryRun(command), result -> !result.text().contains(BUSY));
+        return TimedWait.poll(
+                TIMEOUT,
+                RETRY_DELAY,
+                () -> SHELL.tryRun(command),
+                result -> !result.text().contains(BUSY));
     }
 
     void retry(Duration limit, Runnable command) {

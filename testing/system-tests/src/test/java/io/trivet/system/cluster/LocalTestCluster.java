@@ -2,7 +2,6 @@ package io.trivet.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.trivet.system.support.TimedWait;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.LocalCluster;
 import io.trivet.local.TlsMode;
@@ -12,6 +11,7 @@ import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
 import io.trivet.system.cluster.HostShell.Result;
+import io.trivet.system.support.TimedWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

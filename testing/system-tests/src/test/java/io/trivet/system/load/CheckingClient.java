@@ -1,17 +1,17 @@
 package io.trivet.system.load;
 
-import io.trivet.system.check.CallRecorder;
-import io.trivet.system.check.HttpCallMapper;
-import io.trivet.system.check.GuaranteeViolation;
-import io.trivet.system.check.KeyVersionChecker;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.system.check.CallRecorder;
+import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.check.HttpCallMapper;
+import io.trivet.system.check.KeyVersionChecker;
 import io.trivet.system.check.KeyVersionChecker.Seen;
+import io.trivet.system.cluster.TestHttpClient.Answer;
 import io.trivet.system.load.RetriedOperation.Completion;
 import io.trivet.system.load.RetriedOperation.Kind;
-import io.trivet.system.cluster.TestHttpClient.Answer;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;

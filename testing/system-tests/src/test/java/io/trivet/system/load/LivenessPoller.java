@@ -3,8 +3,8 @@ package io.trivet.system.load;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.cluster.TestHttpClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -2,12 +2,12 @@ package io.trivet.system.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.RequestOptions;

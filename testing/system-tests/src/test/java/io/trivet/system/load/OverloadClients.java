@@ -3,9 +3,9 @@ package io.trivet.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.core.data.KeyState;
 import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -147,7 +147,10 @@ public final class OverloadClients {
                 end,
                 round -> vertx.timer(RETRY_AFTER_MILLIS / 2)
                         .compose(due -> send(
-                                nodes.get(0), HttpMethod.PUT, "/v1/kv/overload/news", values.make(round, WATCHED_SIZE))));
+                                nodes.get(0),
+                                HttpMethod.PUT,
+                                "/v1/kv/overload/news",
+                                values.make(round, WATCHED_SIZE))));
         return Future.all(batchers, clients, news).map(burst);
     }
 

@@ -2,8 +2,8 @@ package io.trivet.system.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,12 +1,12 @@
 package io.trivet.system.load;
 
-import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.support.ParallelJobs;
-import io.trivet.system.check.GuaranteeViolation;
-import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.system.support.ProgressLog;
 import io.trivet.fixture.Waits;
+import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.cluster.TestHttpClient.Request;
+import io.trivet.system.support.ParallelJobs;
+import io.trivet.system.support.ProgressLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpMethod;

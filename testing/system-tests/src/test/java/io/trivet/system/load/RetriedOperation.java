@@ -1,13 +1,13 @@
 package io.trivet.system.load;
 
+import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.GuaranteeViolation;
-import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.system.support.ProgressLog;
 import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.cluster.TestHttpClient.Answer;
 import io.trivet.system.cluster.TestHttpClient.Request;
+import io.trivet.system.support.ProgressLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,15 +1,15 @@
 package io.trivet.system.load;
 
+import io.trivet.fixture.Waits;
 import io.trivet.system.check.CallRecorder;
-import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.support.ParallelJobs;
 import io.trivet.system.check.ClientSeconds;
 import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.check.KeyVersionChecker;
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.TestHttpClient;
+import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.fixture.Waits;
+import io.trivet.system.cluster.TestHttpClient;
+import io.trivet.system.support.ParallelJobs;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.trivet.system.load;
 
-import io.trivet.system.check.HttpCallMapper;
+import io.trivet.core.data.Precondition;
 import io.trivet.system.check.ClientSeconds;
+import io.trivet.system.check.HttpCallMapper;
 import io.trivet.system.check.KeyVersionChecker;
 import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.core.data.Precondition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -3,12 +3,12 @@ package io.trivet.system.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpClientAgent;

@@ -1,15 +1,15 @@
 package io.trivet.system.support;
 
-import org.awaitility.core.ConditionTimeoutException;
-import java.util.function.Predicate;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.CompletionException;
 import io.trivet.fixture.Waits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Polls a real cluster with a time limit, and lets the time of a fault pass. */
 public final class TimedWait {

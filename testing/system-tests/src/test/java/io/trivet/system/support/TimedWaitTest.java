@@ -24,19 +24,26 @@ class TimedWaitTest {
     void anAssertionErrorPassesUnchanged() {
         AssertionError violation = new AssertionError("lost write");
         assertSame(violation, failureOf(() -> Waits.await("reading", LONG, Future.failedFuture(violation))));
-        assertSame(violation, failureOf(() -> TimedWait.until("reading", LONG, () -> {
-            throw violation;
-        })));
+        assertSame(
+                violation,
+                failureOf(() -> TimedWait.until("reading", LONG, () -> {
+                    throw violation;
+                })));
     }
 
     @Test
     void aTimeoutSaysWhatIsMissing() {
         assertEquals(
                 "healing: timed out after 0 s. w1 is down",
-                failureOf(() -> TimedWait.untilPromptly("healing", Duration.ZERO, () -> Optional.of("w1 is down"))).getMessage());
+                failureOf(() -> TimedWait.untilPromptly("healing", Duration.ZERO, () -> Optional.of("w1 is down")))
+                        .getMessage());
         assertEquals(
                 "reading: timed out after 0 s",
-                failureOf(() -> Waits.await("reading", Duration.ofMillis(1), Promise.promise().future())).getMessage());
+                failureOf(() -> Waits.await(
+                                "reading",
+                                Duration.ofMillis(1),
+                                Promise.promise().future()))
+                        .getMessage());
     }
 
     @Test

@@ -11,7 +11,6 @@ import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.trivet.fixture.Waits;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
@@ -19,6 +18,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
