@@ -16,6 +16,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Vert.x stops lanes before their parent verticle, so the lanes must wait for the leadership transfers. */
+@ExtendWith(VertxExtension.class)
 class LaneVerticleTest {
     private static final long SECONDS = 20;
 
@@ -78,19 +81,14 @@ class LaneVerticleTest {
     }
 
     @Test
-    void stopsOnlyAfterLeadershipsAreTransferred() throws Exception {
-        Vertx vertx = Vertx.vertx();
-        try {
-            Parent parent = new Parent();
-            String deployed = vertx.deployVerticle(parent).await(SECONDS, TimeUnit.SECONDS);
-            Future<Void> ended = vertx.undeploy(deployed);
-            transferRequested.get(SECONDS, TimeUnit.SECONDS);
-            assertFalse(parent.stopped.isDone() || ended.isComplete());
-            transferred.complete();
-            ended.await(SECONDS, TimeUnit.SECONDS);
-            assertTrue(parent.stopped.isDone());
-        } finally {
-            vertx.close().await(SECONDS, TimeUnit.SECONDS);
-        }
+    void stopsOnlyAfterLeadershipsAreTransferred(Vertx vertx) throws Exception {
+        Parent parent = new Parent();
+        String deployed = vertx.deployVerticle(parent).await(SECONDS, TimeUnit.SECONDS);
+        Future<Void> ended = vertx.undeploy(deployed);
+        transferRequested.get(SECONDS, TimeUnit.SECONDS);
+        assertFalse(parent.stopped.isDone() || ended.isComplete());
+        transferred.complete();
+        ended.await(SECONDS, TimeUnit.SECONDS);
+        assertTrue(parent.stopped.isDone());
     }
 }

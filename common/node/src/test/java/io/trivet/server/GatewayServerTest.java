@@ -15,6 +15,7 @@ import io.trivet.transport.cluster.ClusterTestPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -22,18 +23,23 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Timeout(120)
+@ExtendWith(VertxExtension.class)
 final class GatewayServerTest {
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx;
     private final ManualScheduler scheduler = new ManualScheduler();
     private ClusterMembership membership;
     private GatewayServer server;
 
+    GatewayServerTest(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
     @AfterEach
     void stop() {
         membership.leave().await();
-        vertx.close().await();
     }
 
     @Test

@@ -13,22 +13,26 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@ExtendWith(VertxExtension.class)
 final class OidcDiscoveryTest {
-    private final Vertx vertx = Vertx.vertx();
-    private final TestOidcProvider provider = new TestOidcProvider(vertx, new HttpServerOptions());
+    private Vertx vertx;
+    private TestOidcProvider provider;
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
+    @BeforeEach
+    void startProvider(Vertx vertx) {
+        this.vertx = vertx;
+        provider = new TestOidcProvider(vertx, new HttpServerOptions());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.trivet.oidc;
 
+import static io.trivet.fixture.Waits.within;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,7 +27,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,12 +37,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Timeout(60)
+@ExtendWith(VertxExtension.class)
 final class OidcVerifierTest {
     private static final UserDirectory USERS = UsersJson.parse(Path.of("users.json"), """
             {"users": [{"name": "admins", "role": "operator", "oidc_groups": ["ops"]},
@@ -47,21 +51,21 @@ final class OidcVerifierTest {
                        {"name": "shop", "role": "client", "oidc_subjects": ["ada"]}]}
             """);
 
-    private final Vertx vertx = Vertx.vertx();
-    private final Context loop = vertx.getOrCreateContext();
     private final ManualClock clock = new ManualClock();
-    private final TestOidcProvider provider = new TestOidcProvider(vertx, new HttpServerOptions());
-    private final String token = provider.sign(ada());
-    private OidcVerifier verifier = verifierWith(provider.settings());
+    private Vertx vertx;
+    private Context loop;
+    private TestOidcProvider provider;
+    private String token;
+    private OidcVerifier verifier;
 
     @BeforeEach
-    void warmUp() {
+    void startProvider(Vertx vertx) {
+        this.vertx = vertx;
+        loop = vertx.getOrCreateContext();
+        provider = new TestOidcProvider(vertx, new HttpServerOptions());
+        token = provider.sign(ada());
+        verifier = verifierWith(provider.settings());
         provider.warmUp(vertx);
-    }
-
-    @AfterEach
-    void close() {
-        vertx.close().await();
     }
 
     @Test
@@ -173,9 +177,8 @@ final class OidcVerifierTest {
         provider.published.clear();
 
         advance(ProviderKeys.REFRESH_MILLIS);
-        while (onLoop(() -> verifier.verify(token, USERS).succeeded())) {
-            Thread.yield();
-        }
+        within(Duration.ofMinutes(1))
+                .until(() -> onLoop(() -> !verifier.verify(token, USERS).succeeded()));
         assertRejected("does not publish", token);
     }
 

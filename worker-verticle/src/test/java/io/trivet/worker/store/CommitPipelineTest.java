@@ -5,6 +5,7 @@ import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.STORED;
 import static io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus.SUPERSEDED;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
+import io.trivet.fixture.Waits;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -51,7 +53,7 @@ class CommitPipelineTest {
 
     @Test
     void pipelinedStatementsBothCommit() {
-        twoInFlight("bad", "good").forEach(StoreTestLoop::await);
+        twoInFlight("bad", "good").forEach(Waits::await);
         assertEquals(List.of("bad", "good"), database.keys());
     }
 
@@ -63,8 +65,8 @@ class CommitPipelineTest {
         all.add(store.commit(write(P, entry(first, 1, 1, "v"))));
         database.await("select 1 from pg_stat_activity where wait_event_type = 'Lock'");
         all.add(store.commit(write(P, entry(second, 1, 1, "v"))));
-        StoreTestLoop.eventually(
-                store.loop(), () -> Future.succeededFuture(store.store().stats().inFlight() == 2));
+        store.loop()
+                .awaitThat(() -> Future.succeededFuture(store.store().stats().inFlight() == 2));
         database.sql(blocker, "commit");
         return all;
     }
@@ -101,15 +103,15 @@ class CommitPipelineTest {
                 write(P + 1, entry("a", 1, 1, "elsewhere")),
                 ReplicaStorage.Write.acceptorState(P, TestRows.promised(6), false),
                 write(P, entry("b", 1, 1, "b1")));
-        all.forEach(StoreTestLoop::await);
+        all.forEach(Waits::await);
         assertEquals(before + 1, store.store().commitCount());
-        assertEquals(TestRows.promised(6), StoreTestLoop.await(store.recover()).get(P));
+        assertEquals(TestRows.promised(6), await(store.recover()).get(P));
         assertEquals(List.of("a", "b", "a"), database.keys());
     }
 
     @Test
     void storesTheHighestStampOfAKeyInABatch() {
-        StoreTestLoop.await(store.commit(write(P, entry("stored", 5, 5, "v"))));
+        await(store.commit(write(P, entry("stored", 5, 5, "v"))));
         List<Future<CommitResult>> all = together(
                 write(P, entry("a", 1, 2, "two"), entry("stored", 5, 5, "other")),
                 write(P, entry("a", 1, 3, "three"), entry("stored", 5, 5, "v")),
@@ -135,7 +137,7 @@ class CommitPipelineTest {
                 ReplicaStorage.Write.removal(P, Bytes.utf8("before"), TestRows.stamp(1, 1)),
                 ReplicaStorage.Write.removal(P, Bytes.utf8("after"), TestRows.stamp(1, 1)),
                 write(P, entry("last", 1, 1, "v")));
-        all.forEach(StoreTestLoop::await);
+        all.forEach(Waits::await);
         assertEquals(List.of("last"), database.keys());
     }
 
@@ -146,7 +148,7 @@ class CommitPipelineTest {
             writes.add(write(P, entry("key-" + i, 1, 1, "v")));
         }
         long before = store.store().commitCount();
-        together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(StoreTestLoop::await);
+        together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(Waits::await);
         assertEquals(before + 3, store.store().commitCount());
         assertEquals(600, store.store().stats().rows());
     }
@@ -158,7 +160,7 @@ class CommitPipelineTest {
             entries[i] = entry("key-" + i, 1, 1, "v".repeat(10_000));
         }
         long before = store.store().commitCount();
-        StoreTestLoop.await(store.commit(write(P, entries)));
+        await(store.commit(write(P, entries)));
         assertEquals(before + 1, store.store().commitCount());
         assertEquals(1_000, database.keys().size());
     }
@@ -175,6 +177,6 @@ class CommitPipelineTest {
     }
 
     private static List<List<RowStatus>> outcomes(List<Future<CommitResult>> all) {
-        return all.stream().map(StoreTestLoop::await).map(CommitResult::rows).toList();
+        return all.stream().map(Waits::await).map(CommitResult::rows).toList();
     }
 }

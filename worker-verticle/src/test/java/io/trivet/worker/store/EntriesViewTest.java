@@ -3,6 +3,7 @@ package io.trivet.worker.store;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
 import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +30,7 @@ class EntriesViewTest {
     }
 
     private Row entry(io.trivet.core.data.Row.Entry entry) {
-        StoreTestLoop.await(store.commit(write(4, entry)));
+        await(store.commit(write(4, entry)));
         List<Row> rows = database.sql("select * from entries");
         assertEquals(1, rows.size());
         return rows.get(0);

@@ -6,25 +6,28 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(VertxExtension.class)
 class SessionFactoryIT {
     private final BlockingQueue<Throwable> all = new LinkedBlockingQueue<>();
     private final BlockingQueue<Throwable> errors = new LinkedBlockingQueue<>();
     private final Handler<Throwable> unhandled = SessionFactory.ignoringFailedWrites(errors::add);
-    private final Vertx vertx = Vertx.vertx().exceptionHandler(failure -> {
-        unhandled.handle(failure);
-        all.add(failure);
-    });
+    private Vertx vertx;
 
-    @AfterEach
-    void close() {
-        vertx.close();
+    @BeforeEach
+    void collectFailures(Vertx vertx) {
+        this.vertx = vertx.exceptionHandler(failure -> {
+            unhandled.handle(failure);
+            all.add(failure);
+        });
     }
 
     /** Behaves like the promise in Vert.x's {@code OutboundDeliveryContext}. */

@@ -14,34 +14,30 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
+import io.vertx.junit5.VertxTestContext;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests on real event loops that each endpoint runs callbacks only on its own loop. */
+@ExtendWith(VertxExtension.class)
 class RpcEventLoopTest {
     private static final int LOOPS = 3;
     private static final int REQUESTS = 1_000;
 
-    private final Vertx vertx = Vertx.vertx();
     private final RpcEndpointRegistry registry =
             new RpcEndpointRegistry(new DisconnectedTransport(), RpcLimits.DEFAULT, MemoryBudget.ofHeap());
 
-    @AfterEach
-    void close() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
-    }
-
     @Test
-    void handlersAndCallbacksRunOnTheEndpointsEventLoop() throws Exception {
+    void handlersAndCallbacksRunOnTheEndpointsEventLoop(Vertx vertx, VertxTestContext test) {
         List<Loop> loops = IntStream.range(0, LOOPS).mapToObj(Loop::new).toList();
-        Future<?> done = Future.all(loops.stream().map(vertx::deployVerticle).toList())
+        Future.all(loops.stream().map(vertx::deployVerticle).toList())
                 .compose(
-                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList()));
-
-        done.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+                        deployed -> Future.all(loops.stream().map(Loop::sendAll).toList()))
+                .onComplete(test.succeedingThenComplete());
     }
 
     /** An endpoint whose callbacks assert that they run on its event loop. */

@@ -18,6 +18,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,9 @@ public abstract class StorageContract {
     /** Returns a connected storage that serves all partitions and is empty at the start of each test. */
     protected abstract ReplicaStorage store();
 
-    protected abstract <T> T await(Future<T> future);
+    protected <T> T await(Future<T> future) {
+        return Waits.await(future);
+    }
 
     @Test
     void anEmptyStoreRemembersNothing() {
