@@ -128,7 +128,7 @@ services:
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}4:8000"]
     depends_on: {pg4: {condition: service_healthy}}
 
-  # An optional fifth worker, started by deploy/demos/add-worker.
+  # An optional fifth worker, started by "deploy/demo add".
   w5:
     <<: *worker
     profiles: [grow]

@@ -1,16 +1,12 @@
-# Shared by the demos: parses arguments, finds the running cluster and sends client requests. on-compose.sh and
-# on-local.sh implement the same cluster operations for the two kinds of cluster.
-# shellcheck shell=bash disable=SC2034
+# Finds the running cluster and sends client requests for deploy/demo. on-compose.sh and on-local.sh implement the same
+# cluster operations for the two kinds of cluster.
+# shellcheck shell=bash disable=SC2034,SC2154
 
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-demos=${BASH_SOURCE[0]%/*}
 # Bypass any HTTP proxy for local requests.
 export no_proxy="127.0.0.1,localhost${no_proxy:+,$no_proxy}"
 key=plum  # the key that the demos write and read
 on=       # compose or local
 data=     # the data directory of deploy/local; empty for the default
-name=     # the node or database named on the command line
-yes=      # do not wait for Enter
 curl=curl # the start of the curl commands that the demos suggest
 write_count=0
 
@@ -25,37 +21,6 @@ usage_error() {
   exit 2
 }
 
-# init_demo KIND ARGUMENT...: parses the arguments and finds the cluster. Reads the help text from standard input. KIND
-# is the prefix of the names that the demo accepts (w, pg or c), or - if it takes no name.
-init_demo() {
-  local kind=$1 help_text
-  help_text=$(cat)
-  shift
-  while [ $# -gt 0 ]; do
-    case $1 in
-      --on) on=${2:-} && shift ;;
-      --data) data=${2:-} && shift ;;
-      --yes) yes=yes ;;
-      -h | --help)
-        printf '%s\n\n%s\n%s\n' "$help_text" \
-          "  --on compose|local   the cluster to use if both Docker Compose and deploy/local are running" \
-          "  --data DIR           the data directory of deploy/local, if it is not the default"
-        exit 0
-        ;;
-      -*) usage_error "Unknown option $1." ;;
-      *)
-        [ -z "$name" ] || usage_error "Give at most one name."
-        name=$1
-        ;;
-    esac
-    shift || usage_error "The last option needs a value."
-  done
-  command -v curl >/dev/null || fail "The demos need curl."
-  [ -z "$name" ] || [[ $name =~ ^${kind}[0-9]+$ ]] || usage_error "This demo does not apply to '$name'."
-  find_cluster
-  [ -z "$name" ] || [ -n "$(state "$name")" ] || fail "There is no $name in this cluster."
-}
-
 # Finds the running cluster and loads its operations.
 find_cluster() {
   local each found=
@@ -65,7 +30,7 @@ find_cluster() {
   esac
   for each in ${on:-compose local}; do
     # shellcheck source=/dev/null
-    . "$demos/on-$each.sh"
+    . "$root/deploy/demos/on-$each.sh"
     detect_cluster || continue
     refresh_services
     [ -z "$(in_state '[cw]' 'up|paused')" ] || found="$found $each"
@@ -76,7 +41,7 @@ find_cluster() {
   esac
   on=${found# }
   # shellcheck source=/dev/null
-  . "$demos/on-$on.sh"
+  . "$root/deploy/demos/on-$on.sh"
   detect_cluster
   refresh_services
   [ "$on" != local ] || load_credentials
@@ -127,7 +92,7 @@ require_no_other_fault() {
   faulty=$(in_state '(w|pg)' 'paused|down|isolated' | head -n 1)
   [ -n "$faulty" ] || return 0
   if [ "$faulty" = "$1" ] && [ "$(state "$faulty")" = "$2" ]; then
-    echo "$faulty is already $2. Run '$demos/$3' to undo that."
+    echo "$faulty is already $2. Run '$0 $3 $1' to undo that."
     exit 0
   fi
   fail "$faulty is $(state "$faulty"). Undo that first, because a second fault would make some keys unavailable."

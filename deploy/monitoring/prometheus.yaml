@@ -5,6 +5,6 @@ global:
 
 scrape_configs:
   - job_name: trivet
-    # w5 exists only after you run deploy/demos/add-worker.
+    # w5 exists only after you run "deploy/demo add".
     static_configs:
       - targets: [c1:8000, w1:8000, w2:8000, w3:8000, w4:8000, w5:8000]
