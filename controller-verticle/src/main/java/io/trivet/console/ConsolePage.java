@@ -101,7 +101,6 @@ final class ConsolePage implements Handler<RoutingContext> {
                 "html", "text/html; charset=utf-8",
                 "css", "text/css; charset=utf-8",
                 "js", "text/javascript; charset=utf-8",
-                "json", "application/json",
                 "svg", "image/svg+xml");
 
         /** Reads a file from the class path. Blocks. */

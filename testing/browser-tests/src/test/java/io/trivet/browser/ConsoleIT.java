@@ -30,7 +30,7 @@ final class ConsoleIT {
     private static final int CELLS_OF_THE_RING = 3 * 128;
     private static final int DESKTOP = 1_280;
     private static final int PHONE = 390;
-    private static final List<String> VIEWS = List.of("cluster", "keys", "status", "proof");
+    private static final List<String> VIEWS = List.of("cluster", "keys", "status");
     /** The number of client-seconds that may go unserved. A small machine struggles with a cluster plus a browser. */
     private static final int TOLERATED = TestRun.LONG ? 0 : 25;
 
@@ -198,13 +198,6 @@ final class ConsoleIT {
 
     @Test
     @Order(8)
-    void showsTheTestResultsWithTheirCommands() {
-        screen.showView("proof");
-        assertThat(page.locator("#test-results .command").first()).containsText("deploy/");
-    }
-
-    @Test
-    @Order(9)
     void fitsDesktopAndPhoneInBothThemes() {
         for (int width : List.of(DESKTOP, PHONE)) {
             for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
@@ -224,14 +217,14 @@ final class ConsoleIT {
     }
 
     @Test
-    @Order(10)
+    @Order(9)
     void refreshesAnOutdatedFaultServerKey() {
         screen.reloadWithAnOldKey();
         assertThat(page.locator("[data-act=\"pause w1\"]")).isVisible();
     }
 
     @Test
-    @Order(11)
+    @Order(10)
     void canBeUsedByKeyboardAlone() {
         screen.awaitState("w1", "serving");
         page.focus("[data-act=\"pause w1\"]");
@@ -249,7 +242,7 @@ final class ConsoleIT {
     }
 
     @Test
-    @Order(12)
+    @Order(11)
     void addsAWorkerAndDrainsIt() {
         screen.recordMoves();
         screen.press("add");
@@ -273,7 +266,7 @@ final class ConsoleIT {
     }
 
     @Test
-    @Order(13)
+    @Order(12)
     void reportsTooManyOpenPages() throws IOException {
         page.close();
         ExtraViewers viewers = ExtraViewers.connectTo(cluster.url());
@@ -285,7 +278,7 @@ final class ConsoleIT {
     }
 
     @Test
-    @Order(14)
+    @Order(13)
     void theTourLeadsThroughAllSixSteps() {
         screen.awaitSeconds(8);
         page.click("#tour-open");

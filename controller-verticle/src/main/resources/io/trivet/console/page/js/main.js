@@ -5,7 +5,6 @@ import { headline, connectionIndicator } from "./headline.js";
 import { keyDetail } from "./key-detail.js";
 import { keyList } from "./key-list.js";
 import { nodePanel } from "./node-panel.js";
-import { proof } from "./proof.js";
 import { rates } from "./request-rates.js";
 import { ring } from "./ring.js";
 import { status } from "./status.js";
@@ -39,7 +38,7 @@ rates(store, byId("rates"), () => !byId("view-status").hidden);
 
 const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
 const list = keyList(store, byId("key-list"), (key) => detail.open(key));
-const onViewShown = { keys: () => list.refresh(), proof: () => proof(byId("test-results")) };
+const onViewShown = { keys: () => list.refresh() };
 views((view) => onViewShown[view]?.());
 
 subscribeToUpdates(store);

@@ -1,6 +1,6 @@
 // Switches between the views according to the URL fragment.
 
-const VIEWS = ["cluster", "keys", "status", "proof"];
+const VIEWS = ["cluster", "keys", "status"];
 
 export function views(onShow) {
   let shown;
