@@ -11,13 +11,13 @@ final class BehaviourDigest {
     private BehaviourDigest() {}
 
     static String compute(SimulateOptions options) throws InterruptedException {
-        long first = options.number(SimulateOptions.FROM, 1);
-        long end = first + options.positiveNumber(SimulateOptions.SEEDS, DEFAULT_SEEDS);
+        long first = options.from.orElse(1L);
+        long end = first + options.seeds.orElse(DEFAULT_SEEDS);
         RunOptions runOptions = options.runOptions().withDigest();
         // A sum does not depend on the order in which the threads finish.
         AtomicLong sum = new AtomicLong();
         new SeedRunner(
-                        options.threads(),
+                        options.threads,
                         first,
                         seed -> seed < end,
                         seed -> Simulation.run(seed, runOptions),

@@ -5,7 +5,7 @@ import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,9 +23,9 @@ final class KeptSeeds {
         }
     }
 
-    private final PrintStream out;
+    private final PrintWriter out;
 
-    KeptSeeds(PrintStream out) {
+    KeptSeeds(PrintWriter out) {
         this.out = out;
     }
 
@@ -50,7 +50,7 @@ final class KeptSeeds {
                 violations++;
                 out.println(
                         "kept seed " + kept.seed() + " (" + kept.description() + "): " + SeedReplay.summarize(outcome));
-                out.println("    replay it: testing/simulate " + SimulateOptions.SEED + " " + kept.seed());
+                out.println("    replay it: testing/simulate --seed " + kept.seed());
             }
         }
         out.println("kept seeds: " + all.size() + ", " + violations + " violations");

@@ -6,7 +6,7 @@ import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
 import io.trivet.simulation.mutant.Simulator;
 import io.trivet.simulation.scenario.Scenario;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -18,16 +18,16 @@ final class MutantCampaign {
 
     private static final int CONTROL_SEEDS = 300;
 
-    private final PrintStream out;
+    private final PrintWriter out;
     private final SimulateOptions options;
     private final long firstSeed;
     private final int times;
 
-    MutantCampaign(PrintStream out, SimulateOptions options) {
+    MutantCampaign(PrintWriter out, SimulateOptions options) {
         this.out = out;
         this.options = options;
-        this.firstSeed = options.number(SimulateOptions.FROM, options.has(SimulateOptions.WATCH) ? 0 : 1);
-        this.times = options.positiveNumber(SimulateOptions.TIMES, 1);
+        this.firstSeed = options.from.orElse(options.watch ? 0L : 1L);
+        this.times = options.times;
     }
 
     /** Returns true if every mutant was caught and the control was not. */
@@ -38,13 +38,13 @@ final class MutantCampaign {
             boolean caught = mutant.scenario().isPresent() ? isCaughtByScenario(mutant) : isCaughtBySeeds(mutant);
             missed += caught ? 0 : 1;
         }
-        boolean clean = options.has(SimulateOptions.MUTANT) || isControlClean();
+        boolean clean = options.mutant.isPresent() || isControlClean();
         out.println(all + " mutants, " + (all - missed) + " caught, " + missed + " not caught");
         return missed == 0 && clean;
     }
 
     private boolean isCaughtBySeeds(Mutant mutant) throws InterruptedException {
-        int seeds = options.positiveNumber(SimulateOptions.SEEDS, mutant.maxSeeds());
+        int seeds = options.seeds.orElse(mutant.maxSeeds());
         long startNanos = System.nanoTime();
         NavigableMap<Long, RunResult> violations = violations(mutant, seeds);
         if (violations.isEmpty()) {
@@ -71,7 +71,7 @@ final class MutantCampaign {
         RunOptions runOptions = options.runOptions();
         LongPredicate wanted = seed -> seed < firstSeed + seeds && found.size() < times;
         new SeedRunner(
-                        options.threads(),
+                        options.threads,
                         firstSeed,
                         wanted,
                         seed -> simulator.run(seed, runOptions),

@@ -4,7 +4,7 @@ import io.trivet.simulation.cluster.RunCounters;
 import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.util.function.LongPredicate;
 
 /** Runs a given number of seeds, or as many as fit into a given time, and prints the violations. */
@@ -13,7 +13,7 @@ final class SeedCampaign {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final PrintStream out;
+    private final PrintWriter out;
     private final SimulateOptions options;
     private final long firstSeed;
     private final RunCounters total = new RunCounters();
@@ -21,11 +21,11 @@ final class SeedCampaign {
     private long startNanos;
     private int violations;
 
-    SeedCampaign(PrintStream out, SimulateOptions options) {
+    SeedCampaign(PrintWriter out, SimulateOptions options) {
         this.out = out;
         this.options = options;
-        this.firstSeed = options.number(SimulateOptions.FROM, seedFromClock());
-        this.limitSeconds = options.has(SimulateOptions.SEEDS) ? Double.POSITIVE_INFINITY : 60 * options.minutes();
+        this.firstSeed = options.from.orElseGet(SeedCampaign::seedFromClock);
+        this.limitSeconds = options.seeds.isPresent() ? Double.POSITIVE_INFINITY : 60 * options.minutes.orElse(1.0);
     }
 
     /** Advances faster than a campaign uses seeds, so two campaigns rarely overlap. */
@@ -35,15 +35,15 @@ final class SeedCampaign {
 
     /** Returns true if there was no violation. */
     boolean run() throws InterruptedException {
-        boolean counted = options.has(SimulateOptions.SEEDS);
-        long end = counted ? firstSeed + options.positiveNumber(SimulateOptions.SEEDS, 1) : Long.MAX_VALUE;
+        boolean counted = options.seeds.isPresent();
+        long end = counted ? firstSeed + options.seeds.get() : Long.MAX_VALUE;
         String range =
                 counted ? firstSeed + ".." + (end - 1) : "from " + firstSeed + " for " + formatDuration(limitSeconds);
-        out.println("seeds " + range + ", on " + options.threads() + " threads");
+        out.println("seeds " + range + ", on " + options.threads + " threads");
         LongPredicate wanted = seed -> seed < end && elapsedSeconds() < limitSeconds;
         RunOptions runOptions = options.runOptions();
         startNanos = System.nanoTime();
-        new SeedRunner(options.threads(), firstSeed, wanted, seed -> Simulation.run(seed, runOptions), this::add)
+        new SeedRunner(options.threads, firstSeed, wanted, seed -> Simulation.run(seed, runOptions), this::add)
                 .run(() -> out.println(progress(end)));
         printSummary();
         return violations == 0;
@@ -76,7 +76,7 @@ final class SeedCampaign {
         out.println("seeds " + firstSeed + ".." + (firstSeed + total.runs - 1) + ": " + total);
         out.printf(
                 "%d histories, %d operations, %d violations, %.1f s: %.1f histories/s, %.1f per core%n",
-                total.runs, total.operations, violations, seconds, rate, rate / options.threads());
+                total.runs, total.operations, violations, seconds, rate, rate / options.threads);
     }
 
     private double elapsedSeconds() {

@@ -4,7 +4,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Simulator;
-import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,12 +15,12 @@ final class SeedReplay {
     /** Most operations have no precondition. Removing this text shortens their trace lines. */
     private static final String UNCONDITIONAL = ", precondition=" + Precondition.NONE;
 
-    private final PrintStream out;
+    private final PrintWriter out;
     private final long seed;
     private final Optional<Mutant> mutant;
     private final SimulateOptions options;
 
-    SeedReplay(PrintStream out, long seed, Optional<Mutant> mutant, SimulateOptions options) {
+    SeedReplay(PrintWriter out, long seed, Optional<Mutant> mutant, SimulateOptions options) {
         this.out = out;
         this.seed = seed;
         this.mutant = mutant;
@@ -38,8 +38,7 @@ final class SeedReplay {
         } else if (violation.isPresent()) {
             List<String> trace = TraceFilter.of(violation.get(), result.trace()).filter(result.trace());
             trace.forEach(line -> out.println(line.replace(UNCONDITIONAL, "")));
-            out.println(trace.size() + " of " + result.trace().size() + " lines; " + SimulateOptions.ALL
-                    + " shows the rest");
+            out.println(trace.size() + " of " + result.trace().size() + " lines; --all shows the rest");
         }
         out.println("seed " + seed + ", " + result.profile() + ": " + result.counters());
         out.println(violation.map(message -> "violation: " + message).orElse("no violation"));

@@ -4,116 +4,78 @@ import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** Parses the command line of testing/simulate. */
+/** The options of testing/simulate that its modes share. The default of an empty option depends on the mode. */
 final class SimulateOptions {
-    static final String SEED = "--seed";
-    static final String SEEDS = "--seeds";
-    static final String MINUTES = "--minutes";
-    static final String FROM = "--from";
-    static final String ALL = "--all";
-    static final String WATCH = "--watch";
-    static final String DIGEST = "--digest";
-    static final String MUTANTS = "--mutants";
-    static final String MUTANT = "--mutant";
-    static final String TIMES = "--times";
-    static final String THREADS = "--threads";
-    static final String OPERATIONS = "--operations";
+    @Option(names = "--seeds", paramLabel = "N", converter = PositiveNumber.class, description = "The number of seeds.")
+    Optional<Integer> seeds = Optional.empty();
 
-    private static final Set<String> FLAGS = Set.of(ALL, MUTANTS, WATCH, DIGEST);
-    private static final Set<String> WITH_VALUE =
-            Set.of(SEED, SEEDS, MINUTES, FROM, MUTANT, TIMES, THREADS, OPERATIONS);
+    @Option(names = "--minutes", paramLabel = "M", description = "The time for new seeds (default: 1).")
+    Optional<Double> minutes = Optional.empty();
 
-    static final class UsageException extends RuntimeException {
-        UsageException(String message) {
-            super(message);
-        }
-    }
+    @Option(
+            names = "--from",
+            paramLabel = "S",
+            description = "The first seed (default: from the clock, but fixed for mutants and the digest).")
+    Optional<Long> from = Optional.empty();
 
-    private final Map<String, String> values = new TreeMap<>();
+    @Option(names = "--mutant", paramLabel = "TEXT", description = "Select the mutants whose names contain TEXT.")
+    Optional<String> mutant = Optional.empty();
 
-    private SimulateOptions() {}
+    @Option(
+            names = "--times",
+            paramLabel = "K",
+            converter = PositiveNumber.class,
+            description = "How often each mutant must be caught (default: 1).")
+    int times = 1;
 
-    static SimulateOptions parse(String... arguments) {
-        SimulateOptions options = new SimulateOptions();
-        for (int i = 0; i < arguments.length; i++) {
-            String name = arguments[i];
-            if (FLAGS.contains(name)) {
-                options.values.put(name, "");
-            } else if (!WITH_VALUE.contains(name)) {
-                throw new UsageException("unknown option " + name);
-            } else if (++i == arguments.length) {
-                throw new UsageException(name + " needs a value");
-            } else {
-                options.values.put(name, arguments[i]);
+    @Option(
+            names = "--watch",
+            description = "Add watch clients. This changes the histories and selects the watch mutants.")
+    boolean watch;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "T",
+            converter = PositiveNumber.class,
+            description = "The number of parallel runs (default: one per core).")
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    @Option(
+            names = "--operations",
+            paramLabel = "N",
+            converter = PositiveNumber.class,
+            description = "Client operations per history (default: ${DEFAULT-VALUE}). This changes the histories.")
+    private int operations = RunOptions.DEFAULT.operations();
+
+    static final class PositiveNumber implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String text) {
+            if (!text.matches("[1-9]\\d{0,8}")) {
+                throw new TypeConversionException("'" + text + "' is not a positive number");
             }
+            return Integer.valueOf(text);
         }
-        if (options.has(SEEDS) && options.has(MINUTES)) {
-            throw new UsageException("use either " + SEEDS + " or " + MINUTES + ", not both");
-        }
-
-        return options;
-    }
-
-    boolean has(String name) {
-        return values.containsKey(name);
-    }
-
-    long number(String name, long defaultValue) {
-        try {
-            return has(name) ? Long.parseLong(values.get(name)) : defaultValue;
-        } catch (NumberFormatException e) {
-            throw new UsageException(name + " needs a whole number, not " + values.get(name));
-        }
-    }
-
-    double minutes() {
-        try {
-            return has(MINUTES) ? Double.parseDouble(values.get(MINUTES)) : 1;
-        } catch (NumberFormatException e) {
-            throw new UsageException(MINUTES + " needs a number, not " + values.get(MINUTES));
-        }
-    }
-
-    int threads() {
-        return positiveNumber(THREADS, Runtime.getRuntime().availableProcessors());
-    }
-
-    int operations() {
-        return positiveNumber(OPERATIONS, RunOptions.DEFAULT.operations());
-    }
-
-    int positiveNumber(String name, long defaultValue) {
-        long number = number(name, defaultValue);
-        if (number < 1 || number > Integer.MAX_VALUE) {
-            throw new UsageException(name + " needs a positive number");
-        }
-        return (int) number;
     }
 
     /** Returns the mutants whose names contain the text of {@code --mutant}, or all of them. */
     List<Mutant> mutants() {
-        String part = values.getOrDefault(MUTANT, "");
-        List<Mutant> candidates = has(WATCH) ? Mutants.watch() : Mutants.protocol();
-        List<Mutant> found = candidates.stream()
-                .filter(mutant -> mutant.name().contains(part))
+        List<Mutant> candidates = watch ? Mutants.watch() : Mutants.protocol();
+        return candidates.stream()
+                .filter(candidate -> candidate.name().contains(mutant.orElse("")))
                 .toList();
-        if (found.isEmpty()) {
-            throw new UsageException("no mutant has " + part + " in its name");
-        }
-        return found;
     }
 
     RunOptions runOptions() {
-        return new RunOptions(operations(), has(WATCH), false, false);
+        return new RunOptions(operations, watch, false, false);
     }
 
     String replayCommand(long seed) {
-        int operations = operations();
-        String changed = operations == RunOptions.DEFAULT.operations() ? "" : " " + OPERATIONS + " " + operations;
-        return "testing/simulate " + SEED + " " + seed + changed + (has(WATCH) ? " " + WATCH : "");
+        String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
+        return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "");
     }
 }

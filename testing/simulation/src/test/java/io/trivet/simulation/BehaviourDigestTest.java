@@ -3,16 +3,21 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Pins the protocol's behaviour. Update a digest only if you mean to change messages, timers or random choices. */
 final class BehaviourDigestTest {
+    private static String digest(String... arguments) throws InterruptedException {
+        return BehaviourDigest.compute(CommandLine.populateCommand(new SimulateOptions(), arguments));
+    }
+
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("18902e4504eb6456", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "100")));
+        assertEquals("18902e4504eb6456", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("4d8000b3b925f50f", BehaviourDigest.compute(SimulateOptions.parse("--seeds", "30", "--watch")));
+        assertEquals("4d8000b3b925f50f", digest("--seeds", "30", "--watch"));
     }
 }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.simulation.cluster.RunCounters;
 import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.cluster.Simulation;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,7 +71,7 @@ final class DeterminismIT {
     @Test
     void anotherProcessMakesTheSameTrace() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String[] options = {SimulateOptions.SEED, "42", SimulateOptions.ALL};
+        String[] options = {"--seed", "42", "--all"};
         Process process = new ProcessBuilder(
                         java,
                         "-cp",
@@ -84,8 +84,9 @@ final class DeterminismIT {
                 .start();
         String there = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), there);
-        ByteArrayOutputStream here = new ByteArrayOutputStream();
-        assertEquals(0, SimulateCommand.run(new PrintStream(here, true, StandardCharsets.UTF_8), options));
-        assertLinesMatch(here.toString(StandardCharsets.UTF_8).lines(), there.lines());
+        StringWriter here = new StringWriter();
+        assertEquals(
+                0, SimulateCommand.commandLine().setOut(new PrintWriter(here)).execute(options));
+        assertLinesMatch(here.toString().lines(), there.lines());
     }
 }

@@ -3,9 +3,8 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,14 +14,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SimulateCommandIT {
     private static final String MUTANT = "an acceptor takes a lower ballot";
 
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final StringWriter out = new StringWriter();
 
-    private int run(String... arguments) throws InterruptedException {
-        return SimulateCommand.run(new PrintStream(out, true, StandardCharsets.UTF_8), arguments);
+    private int run(String... arguments) {
+        out.getBuffer().setLength(0);
+        PrintWriter writer = new PrintWriter(out);
+        return SimulateCommand.commandLine().setOut(writer).setErr(writer).execute(arguments);
     }
 
     private List<String> lines() {
-        return out.toString(StandardCharsets.UTF_8).lines().toList();
+        return out.toString().lines().toList();
     }
 
     private String lastLine() {
@@ -30,7 +31,7 @@ final class SimulateCommandIT {
     }
 
     @Test
-    void runsTheKeptSeedsAndTheRequestedRange() throws InterruptedException {
+    void runsTheKeptSeedsAndTheRequestedRange() {
         assertEquals(0, run("--seeds", "10", "--from", "77", "--threads", "2"));
         assertTrue(lines().contains("kept seeds: " + KeptSeeds.all().size() + ", 0 violations"), lines()::toString);
         assertTrue(lines().contains("seeds 77..86, on 2 threads"), lines()::toString);
@@ -40,39 +41,37 @@ final class SimulateCommandIT {
     }
 
     @Test
-    void stopsWhenTheTimeIsUp() throws InterruptedException {
+    void stopsWhenTheTimeIsUp() {
         assertEquals(0, run("--minutes", "0.005", "--from", "1", "--threads", "1"));
         assertTrue(lastLine().matches("\\d+ histories, .*"), lastLine());
     }
 
     @Test
-    void replaysOneSeed() throws InterruptedException {
+    void replaysOneSeed() {
         assertEquals(0, run("--seed", "5"));
         assertEquals("no violation", lastLine());
     }
 
     @Test
-    void replaysAViolationWithAFilteredTrace() throws InterruptedException {
+    void replaysAViolationWithAFilteredTrace() {
         run("--mutant", MUTANT);
         String seed = lines().get(0).replaceAll("caught after +(\\d+) seeds.*", "$1");
-        out.reset();
         assertEquals(1, run("--seed", seed, "--mutant", MUTANT));
         assertTrue(lastLine().startsWith("violation: invariant "), lastLine());
         List<String> filtered = lines();
-        out.reset();
         assertEquals(1, run("--seed", seed, "--mutant", MUTANT, "--all"));
         assertTrue(filtered.size() < lines().size() / 2, () -> filtered.size() + " of " + lines().size() + " lines");
         assertTrue(filtered.stream().anyMatch(line -> line.contains(" leads p")), filtered::toString);
     }
 
     @Test
-    void checksOneMutant() throws InterruptedException {
+    void checksOneMutant() {
         assertEquals(0, run("--mutant", MUTANT, "--seeds", "20"));
         assertTrue(lines().get(0).matches("caught after +\\d+ seeds: " + MUTANT + " -- .*"), lines()::toString);
     }
 
     @Test
-    void aMutantThatIsNotCaughtFails() throws InterruptedException {
+    void aMutantThatIsNotCaughtFails() {
         assertEquals(1, run("--mutant", "a gateway returns the first decline", "--seeds", "1"));
     }
 
@@ -88,7 +87,7 @@ final class SimulateCommandIT {
                 "--mutant nonsense",
                 "--threads 0"
             })
-    void rejectsInvalidOptions(String arguments) throws InterruptedException {
+    void rejectsInvalidOptions(String arguments) {
         assertEquals(2, run(arguments.split(" ")));
         assertTrue(lastLine().contains("testing/simulate --help"), lastLine());
     }
