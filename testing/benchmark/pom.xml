@@ -19,10 +19,15 @@
   </properties>
 
   <dependencies>
+    <!-- Not the distribution: building the benchmark must not replace the jars of a running cluster. -->
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-distribution</artifactId>
+      <artifactId>trivet-launcher</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.etcd</groupId>

@@ -6,26 +6,24 @@ import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.report.BenchmarkResults;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
-import io.trivet.benchmark.report.HtmlResults;
 import io.trivet.benchmark.report.JsonResults;
 import io.trivet.benchmark.report.TextResults;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.EtcdSystem;
-import io.trivet.benchmark.system.HttpBaseline;
 import io.trivet.benchmark.system.MachineInfo;
-import io.trivet.benchmark.system.PostgresBaseline;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryBenchmark;
 import io.trivet.benchmark.system.RecoveryResult;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
 import io.trivet.benchmark.system.TrivetSystem;
 import io.trivet.benchmark.system.WorkDirectory;
+import io.trivet.benchmark.tools.EtcdProcess;
+import io.trivet.benchmark.tools.ExternalTool;
+import io.trivet.benchmark.tools.ResultFile;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.Cancellation;
-import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,12 +33,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The command behind {@code testing/bench}. It starts the systems, measures them in turn and writes the reports. */
-public final class Benchmark {
+/** Starts the systems, measures them in turn and reports the results. */
+final class Benchmark {
     /** Puts the cluster with TLS beyond the ports of the plain cluster's workers. */
     private static final int TLS_PORT_OFFSET = 20;
 
-    private final Path repositoryRoot = Path.of(System.getProperty("trivet.root", "."));
     private final BenchmarkOptions options;
     private final BenchmarkPlan plan;
     private final Terminal terminal;
@@ -51,27 +48,18 @@ public final class Benchmark {
     private Map<ProcessKind, Double> idleCores = Map.of();
     private Optional<RecoveryResult> recovery = Optional.empty();
 
-    private Benchmark(BenchmarkOptions options, Terminal terminal, Cancellation cancellation) {
+    Benchmark(BenchmarkOptions options, Terminal terminal, Cancellation cancellation) {
         this.options = options;
         this.plan = options.plan();
         this.terminal = terminal;
         this.cancellation = cancellation;
     }
 
-    public static void main(String[] arguments) {
-        String program = CliSupport.programName("testing/bench");
-        Terminal terminal = Terminal.standard();
-        CliSupport.runAndExit(cancellation -> CliSupport.reportErrors(terminal, program + " --help", () -> {
-            BenchmarkOptions options = BenchmarkOptions.parse(List.of(arguments));
-            if (options.help()) {
-                terminal.println(BenchmarkOptions.helpText(program));
-                return 0;
-            }
-            return new Benchmark(options, terminal, cancellation).run();
-        }));
-    }
-
-    private int run() {
+    /** Returns the exit code. */
+    int run() {
+        if (!Files.isReadable(Path.of("/proc/self/stat"))) {
+            throw UserError.usage("Cannot read /proc to measure CPU time. The benchmark requires Linux.");
+        }
         if (plan.groups().isEmpty() && !options.includesStart() && !options.includesRecovery()) {
             throw UserError.usage("These options select no measurement.");
         }
@@ -140,19 +128,12 @@ public final class Benchmark {
     }
 
     private TrivetSystem startTrivet(BenchmarkContext context, int port, TlsMode tls) {
-        String localScript = repositoryRoot.resolve("deploy/local").toString();
-        return TrivetSystem.start(context, localScript, port, options.workers(), tls);
+        return TrivetSystem.start(context, port, options.workers(), tls);
     }
 
     /** Starts Trivet last, so that a measurement can follow its start at once. */
     private void startSystems(RunningSystems systems, Set<Subject> subjects, BenchmarkContext context) {
         context.showProgress("Starting the systems");
-
-        systems.startIfNeeded(subjects, List.of(Subject.POSTGRES), () -> PostgresBaseline.start(context));
-        systems.startIfNeeded(
-                subjects,
-                List.of(Subject.ROUTE),
-                () -> HttpBaseline.start(context, plan.groups().get(0).data().valueBytes()));
         systems.startIfNeeded(subjects, List.of(Subject.ETCD, Subject.ETCD_GRPC), () -> EtcdSystem.start(context));
         systems.startIfNeeded(
                 subjects,
@@ -161,20 +142,17 @@ public final class Benchmark {
         systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> startTrivet(context));
     }
 
+    /** Also fails early if a required program is missing. */
     private void recordMachine(WorkDirectory directory) {
         if (!machine.isEmpty()) {
             return;
         }
-        String commit = MachineInfo.version("git", "-C", repositoryRoot.toString(), "describe", "--always", "--dirty");
-        Map<String, String> facts = MachineInfo.collect(directory, commit);
+        Map<String, String> facts = MachineInfo.collect(directory);
         facts.put("workers", Integer.toString(options.workers()));
         facts.put("Trivet TLS", options.tls().description());
-        facts.put("wrk", MachineInfo.version("wrk", "-v"));
+        facts.put("wrk", ExternalTool.version("wrk", "wrk"));
         if (!options.trivetOnly()) {
-            facts.put("etcd", MachineInfo.version("etcd", "--version"));
-        }
-        if (plan.subjects().contains(Subject.POSTGRES)) {
-            facts.put("pgbench", MachineInfo.version("pgbench", "--version"));
+            facts.put("etcd", EtcdProcess.version());
         }
         machine = facts;
     }
@@ -193,23 +171,8 @@ public final class Benchmark {
     private void report(BenchmarkResults results) {
         if (!results.isEmpty()) {
             terminal.println("\n" + new TextResults(results).text());
-            write(
-                    options.json().orElse(defaultReportFile("bench.json")),
-                    new JsonResults(results).json().encodePrettily());
-            write(options.html().orElse(defaultReportFile("bench.html")), new HtmlResults(results).html());
-        }
-    }
-
-    private Path defaultReportFile(String name) {
-        return repositoryRoot.resolve("testing/benchmark/target").resolve(name);
-    }
-
-    private void write(Path file, String text) {
-        try {
-            Files.writeString(file, text);
-            terminal.println("Wrote " + file);
-        } catch (IOException e) {
-            throw new UserError("Cannot write " + file + " (" + e + ").");
+            ResultFile.write(options.json(), new JsonResults(results).json());
+            terminal.println("Wrote " + options.json());
         }
     }
 }

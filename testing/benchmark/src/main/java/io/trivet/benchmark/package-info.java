@@ -1,2 +1,2 @@
-/** The command {@code testing/bench}. Start with {@link io.trivet.benchmark.Benchmark}. */
+/** The command {@code testing/bench}. Start with {@link io.trivet.benchmark.BenchCommand}. */
 package io.trivet.benchmark;

@@ -9,19 +9,24 @@ import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.tools.BenchArguments;
+import io.trivet.local.TlsMode;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class BenchmarkOptionsTest {
     private static BenchmarkOptions parse(String text) {
-        return BenchmarkOptions.parse(text.isEmpty() ? List.of() : List.of(text.split(" ")));
+        BenchmarkOptions options = new BenchmarkOptions();
+        BenchArguments.parse(new CommandLine(options), text.isEmpty() ? new String[0] : text.split(" "));
+        options.validate();
+        return options;
     }
 
     @Test
@@ -29,7 +34,7 @@ class BenchmarkOptionsTest {
         BenchmarkOptions options = parse("");
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(10), options.duration());
-        assertEquals(Optional.empty(), options.json());
+        assertTrue(options.json().endsWith("testing/benchmark/target/bench.json"));
         assertEquals(5, options.plan().groups().size());
     }
 
@@ -61,17 +66,16 @@ class BenchmarkOptionsTest {
 
     @Test
     void acceptsValuesAfterSpaceOrEqualsSign() {
-        BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json a.json --html=b.html");
+        BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json=~/a.json --tls all");
         assertEquals(12, options.plan().groups().get(0).measurements().size());
         assertEquals(Duration.ofSeconds(3), options.duration());
-        assertEquals(Optional.of(Path.of("a.json")), options.json());
-        assertEquals(Optional.of(Path.of("b.html")), options.html());
+        assertEquals(Path.of(System.getProperty("user.home"), "a.json"), options.json());
+        assertEquals(TlsMode.ALL, options.tls());
     }
 
     @Test
     void trivetOnlySkipsOtherSystems() {
         assertEquals(Set.of(Subject.TRIVET), parse("--trivet-only").plan().subjects());
-        assertTrue(parse("--trivet-only --only floor").plan().groups().isEmpty());
     }
 
     @Test

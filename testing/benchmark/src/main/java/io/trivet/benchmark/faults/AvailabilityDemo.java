@@ -1,10 +1,10 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
+import io.trivet.benchmark.tools.ResultFile;
 import io.trivet.local.LocalCluster;
 import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
-import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.StallMonitor;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The main class of {@code deploy/demos/strip}: starts the clients, runs the faults and reports the result. */
+/** Implements {@code testing/bench faults}: starts the clients, runs the faults and reports the result. */
 public final class AvailabilityDemo {
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration WARM_UP = Duration.ofSeconds(5);
@@ -38,7 +38,7 @@ public final class AvailabilityDemo {
     private final Cancellation cancellation;
     private final LoadGenerator load;
 
-    private AvailabilityDemo(AvailabilityOptions options, Terminal terminal, Cancellation cancellation) {
+    public AvailabilityDemo(AvailabilityOptions options, Terminal terminal, Cancellation cancellation) {
         // No warnings about blocked threads: the report shows stalls, and restarting a node may block for a minute.
         this.vertx = Vertx.vertx(new VertxOptions().setBlockedThreadCheckInterval(NEVER_MILLIS));
         this.options = options;
@@ -47,21 +47,8 @@ public final class AvailabilityDemo {
         this.load = new LoadGenerator(vertx, options.pause());
     }
 
-    public static void main(String[] arguments) {
-        String program = CliSupport.programName("deploy/demos/strip");
-        Terminal terminal = Terminal.standard();
-        CliSupport.runAndExit(cancellation -> CliSupport.reportErrors(terminal, program + " --help", () -> {
-            AvailabilityOptions options = AvailabilityOptions.parse(List.of(arguments));
-            if (options.help()) {
-                terminal.print(AvailabilityOptions.helpText(program));
-                return 0;
-            }
-            return new AvailabilityDemo(options, terminal, cancellation).run();
-        }));
-    }
-
     /** Returns the exit code. */
-    private int run() {
+    public int run() {
         try (FaultTarget target = openTarget()) {
             StallMonitor diskMonitor = monitorDisk();
             StallMonitor jvmMonitor = StallMonitor.ofJvm(load::stalled);
@@ -127,7 +114,7 @@ public final class AvailabilityDemo {
         int unreadableKeys = await("Reading the final values", load.checkFinalValues());
         AvailabilityResult result = AvailabilityResult.of(rounds, load, unreadableKeys);
         report.printResult(result);
-        options.json().ifPresent(file -> JsonReport.write(file, target, options, result));
+        options.json().ifPresent(file -> ResultFile.write(file, JsonReport.of(target, options, result)));
         return result.passed() ? 0 : result.isInconclusive() ? EXIT_INCONCLUSIVE : UserError.EXIT_FAILED;
     }
 

@@ -1,8 +1,7 @@
 package io.trivet.benchmark.faults;
 
-import io.trivet.benchmark.etcd.EtcdProcess;
+import io.trivet.benchmark.tools.EtcdProcess;
 import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.FileTrees;
 import io.vertx.core.Future;
@@ -14,18 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A temporary three-node etcd cluster, for comparison with Trivet. */
 final class EtcdTarget implements FaultTarget {
-    private static final int NODES = 3;
-    /** Below the ephemeral port range. Otherwise a restarted node could find its port taken. */
-    private static final int LOWEST_PORT = 13_000;
-
-    private static final int HIGHEST_PORT = 18_000;
-
     private final CounterStore store;
     private final LocalHttpClient http;
     private final String version;
@@ -43,33 +34,12 @@ final class EtcdTarget implements FaultTarget {
 
     static FaultTarget start(CounterStore store, LocalHttpClient http) {
         String version = EtcdProcess.version();
-        List<Integer> ports = freePorts();
-        String cluster = IntStream.range(0, NODES)
-                .mapToObj(i -> EtcdProcess.clusterEntry(name(i), ports.get(NODES + i)))
-                .collect(Collectors.joining(","));
         try {
-            Path directory = Files.createTempDirectory("strip-etcd").toRealPath();
-            List<EtcdProcess> nodes = IntStream.range(0, NODES)
-                    .mapToObj(i -> EtcdProcess.start(directory, name(i), ports.get(i), ports.get(NODES + i), cluster))
-                    .toList();
-            return new EtcdTarget(store, http, version, directory, nodes);
+            Path directory = Files.createTempDirectory("trivet-faults-etcd").toRealPath();
+            return new EtcdTarget(store, http, version, directory, EtcdProcess.startCluster(directory));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String name(int index) {
-        return "e" + (index + 1);
-    }
-
-    private static List<Integer> freePorts() {
-        return ThreadLocalRandom.current()
-                .ints(LOWEST_PORT, HIGHEST_PORT)
-                .distinct()
-                .filter(LocalPorts::isFree)
-                .limit(2 * NODES)
-                .boxed()
-                .toList();
     }
 
     @Override
@@ -140,7 +110,7 @@ final class EtcdTarget implements FaultTarget {
         List<Future<Boolean>> answers =
                 entryPoints().stream().map(this::isLeader).toList();
         return Future.join(answers)
-                .transform(asked -> IntStream.range(0, NODES)
+                .transform(asked -> IntStream.range(0, nodes.size())
                         .filter(i ->
                                 answers.get(i).succeeded() && answers.get(i).result())
                         .mapToObj(entryPoints()::get)

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 
-/** A running cluster that the demo measures and injects faults into. */
+/** A running cluster that {@link AvailabilityDemo} measures and injects faults into. */
 interface FaultTarget extends AutoCloseable {
     String title();
 

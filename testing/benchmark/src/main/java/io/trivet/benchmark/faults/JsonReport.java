@@ -4,26 +4,14 @@ import io.trivet.benchmark.faults.AvailabilityResult.Summary;
 import io.trivet.benchmark.faults.ClientTimeline.Stats;
 import io.trivet.benchmark.faults.CounterChecker.Violation;
 import io.trivet.benchmark.faults.FaultRound.Times;
-import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** Writes the result as JSON. Start times count from the beginning of the round. */
+/** Formats the result as JSON. Start times count from the beginning of the round. */
 final class JsonReport {
     private JsonReport() {}
-
-    static void write(Path file, FaultTarget target, AvailabilityOptions options, AvailabilityResult result) {
-        try {
-            Files.writeString(file, of(target, options, result).encodePrettily() + "\n");
-        } catch (IOException e) {
-            throw new UserError("Cannot write " + file + " (" + e + ").");
-        }
-    }
 
     static JsonObject of(FaultTarget target, AvailabilityOptions options, AvailabilityResult result) {
         AvailabilityOptions.Phases phases = options.phases();

@@ -2,7 +2,10 @@ package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import io.trivet.benchmark.faults.FaultTarget.Fault;
+import io.trivet.benchmark.tools.Checkout;
+import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.local.LocalCli;
+import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,8 +41,9 @@ record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
         }
         List<String> repair = new ArrayList<>(List.of(REPAIR_COMMANDS.get(words.get(0))));
         repair.addAll(names);
+        Runnable repairAction = words.get(0).equals("kill") ? () -> runScript(repair) : () -> runLocal(repair);
         Set<EntryPoint> offline = select(entryPoint -> names.contains(entryPoint.name()));
-        return new Fault(text, kind(words), offline, () -> runLocal(words), () -> runLocal(repair));
+        return new Fault(text, kind(words), offline, () -> runLocal(words), repairAction);
     }
 
     private Set<EntryPoint> select(Predicate<EntryPoint> filter) {
@@ -58,13 +62,23 @@ record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
 
     /** Runs in this JVM. Starting another JVM would take CPU time from the cluster just when it handles the fault. */
     private void runLocal(List<String> words) {
-        List<String> arguments = new ArrayList<>();
-        options.data().ifPresent(directory -> arguments.addAll(List.of("--data", directory)));
-        arguments.addAll(words);
-        LocalCli.Result result = LocalCli.runCaptured("deploy/local", arguments);
+        LocalCli.Result result = LocalCli.runCaptured("deploy/local", withData(words));
         if (!result.succeeded()) {
             throw UserError.usage("'deploy/local " + String.join(" ", words) + "' failed: " + result.output());
         }
+    }
+
+    /** Only the script starts a node from the same jars, and with the same JVM options, as the rest of the cluster. */
+    private void runScript(List<String> words) {
+        List<String> command = withData(words);
+        command.add(0, Checkout.LOCAL_SCRIPT);
+        ExternalTool.run(new Cancellation(), SHELL_TIMEOUT, command);
+    }
+
+    private List<String> withData(List<String> words) {
+        List<String> arguments = new ArrayList<>(words);
+        arguments.addAll(List.of("--data", options.dataDirectory().toString()));
+        return arguments;
     }
 
     private static void runShell(String command) {

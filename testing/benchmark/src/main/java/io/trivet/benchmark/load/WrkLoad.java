@@ -1,5 +1,6 @@
 package io.trivet.benchmark.load;
 
+import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.UserError;

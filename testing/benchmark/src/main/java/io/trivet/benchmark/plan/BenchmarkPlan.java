@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 /** All measurements in the order in which they run, grouped by data set. */
 public record BenchmarkPlan(List<Group> groups) {
     private static final int HOT_CLIENTS = 64;
-    private static final int ROUTE_CONNECTIONS = 64;
-    /** Matches the number of committing connections of four workers on two cores. */
-    private static final int POSTGRES_CONNECTIONS = 8;
 
     /** The measurements of one data set. All its rounds finish before the next group starts. */
     public record Group(DataSet data, List<Measurement> measurements) {
@@ -92,7 +89,7 @@ public record BenchmarkPlan(List<Group> groups) {
         List<Group> groups = new ArrayList<>();
         for (Sweep sweep : selection.sweeps()) {
             Stream<Measurement> extras =
-                    groups.isEmpty() && selection.preset() != Preset.CLIENTS ? extras(sweep.data()) : Stream.empty();
+                    groups.isEmpty() && selection.preset() != Preset.CLIENTS ? hotKey(sweep.data()) : Stream.empty();
             groups.add(new Group(
                     sweep.data(),
                     Stream.concat(sweep.measurements(), extras)
@@ -103,16 +100,11 @@ public record BenchmarkPlan(List<Group> groups) {
                 groups.stream().filter(group -> !group.measurements.isEmpty()).toList());
     }
 
-    /** Returns the hot-key and baseline measurements, which run only with the first data set. */
-    private static Stream<Measurement> extras(DataSet data) {
+    /** Returns the hot-key measurements, which run only with the first data set. */
+    private static Stream<Measurement> hotKey(DataSet data) {
         return Stream.of(
                 new Measurement(Workload.HOT, data, HOT_CLIENTS, Subject.TRIVET),
-                new Measurement(Workload.HOT, data, HOT_CLIENTS, Subject.ETCD),
-                new Measurement(Workload.SINGLE, data, 1, Subject.POSTGRES),
-                new Measurement(Workload.SINGLE, data, POSTGRES_CONNECTIONS, Subject.POSTGRES),
-                new Measurement(Workload.SORTED, data, POSTGRES_CONNECTIONS, Subject.POSTGRES),
-                new Measurement(Workload.EMPTY_PUT, data, ROUTE_CONNECTIONS, Subject.ROUTE),
-                new Measurement(Workload.EMPTY_GET, data, ROUTE_CONNECTIONS, Subject.ROUTE));
+                new Measurement(Workload.HOT, data, HOT_CLIENTS, Subject.ETCD));
     }
 
     /** Returns a plan that repeats each measurement of Trivet at once on the cluster with TLS. */

@@ -26,9 +26,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         TRIVET_HTTP("Java, HTTP", true),
         TRIVET_CLIENT("Java client", true),
         ETCD("etcd, JSON", false),
-        ETCD_GRPC("etcd, gRPC", true),
-        POSTGRES("PostgreSQL", false),
-        ROUTE("vertx-web", true);
+        ETCD_GRPC("etcd, gRPC", true);
 
         /** The ways to reach Trivet: wrk, plain HTTP from Java, and the client library. */
         public static final List<Subject> OF_TRIVET = List.of(TRIVET, TRIVET_HTTP, TRIVET_CLIENT);
@@ -63,11 +61,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         WARM_PUT("start", "put after three minutes"),
         /** The load of the recovery benchmark. */
         HALVES("heal", "50 % get, 50 % put"),
-        HOT("hot", "increment of one key"),
-        SINGLE("floor", "upsert of 1 row"),
-        SORTED("floor", "upsert of 64 rows"),
-        EMPTY_PUT("ceiling", "empty route, put"),
-        EMPTY_GET("ceiling", "empty route, get");
+        HOT("hot", "increment of one key");
 
         /** The name that selects this workload in {@code --only}. */
         private final String group;
@@ -89,7 +83,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
         public int readPercent() {
             return switch (this) {
-                case GET, LIST, EMPTY_GET -> 100;
+                case GET, LIST -> 100;
                 case MIX -> 95;
                 case HALVES, CRUD -> 50;
                 default -> 0;
@@ -102,11 +96,6 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
         public boolean isBulk() {
             return this == BATCH || this == LIST;
-        }
-
-        /** Returns the number of rows that one upsert of the PostgreSQL baseline writes. */
-        public int rows() {
-            return this == SORTED ? 64 : 1;
         }
     }
 }

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 
 /** Defines Trivet's performance targets and checks the results against them. */
 record PerformanceTargets(BenchmarkResults results) {
-
-    private static final int ROWS_PER_PUT = 3;
     private static final long MIN_LOST_ROWS = 100_000;
 
     List<Target> all() {
@@ -36,8 +34,6 @@ record PerformanceTargets(BenchmarkResults results) {
         targets.add(Target.atMost("GET, 1 connection: median latency / etcd's", 1, "", latencyRatio(Workload.GET)));
         targets.add(Target.atLeast("increments of one key, 64 clients: throughput / etcd's", 5, "", hotKeyRatio()));
         targets.add(Target.atMost("increments of one key: lost or duplicated", 0, "", wrongIncrements()));
-        targets.add(Target.atLeast(
-                "rows of PUT, 256 connections / sorted upserts of 64 in PostgreSQL", 0.5, "", rowRateRatio()));
         targets.addAll(againstDefault("1,000,000 keys / 10,000", 0.8, DataSet.MANY_KEYS, Subject.TRIVET));
         targets.addAll(againstDefault("TLS between nodes / plain", 0.85, DataSet.DEFAULT, Subject.TRIVET_TLS));
         targets.addAll(recoveryTargets());
@@ -107,15 +103,6 @@ record PerformanceTargets(BenchmarkResults results) {
                         .filter(HotKeyLoad::isViolation)
                         .count())
                 .findFirst();
-    }
-
-    private Optional<Double> rowRateRatio() {
-        Optional<MeasurementResult> sorted = results.all().stream()
-                .filter(result -> result.measurement().workload() == Workload.SORTED)
-                .findFirst();
-        return results.find(Workload.PUT, DataSet.DEFAULT, 256, Subject.TRIVET)
-                .flatMap(put -> sorted.filter(baseline -> baseline.rate() > 0)
-                        .map(baseline -> put.rate() * ROWS_PER_PUT / (baseline.rate() * Workload.SORTED.rows())));
     }
 
     /** Compares puts and gets with those of the plain cluster on the default data set. */

@@ -6,15 +6,13 @@ import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryResult;
 import io.trivet.benchmark.system.RecoveryResult.Interval;
-import io.trivet.benchmark.system.RecoveryResult.TimelineSecond;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Formats the table rows that the text and HTML reports share. */
+/** Formats the table rows of the text report. */
 final class ReportRows {
     private ReportRows() {}
 
@@ -26,7 +24,6 @@ final class ReportRows {
         static final List<String> RESOURCE_HEADERS = List.of("CPU, \u00b5s per operation", "memory, MB");
 
         static MeasurementRow of(MeasurementResult result, BenchmarkResults results) {
-            boolean isPgbench = result.measurement().subject() == Subject.POSTGRES;
             return new MeasurementRow(
                     result.measurement().subject().title(),
                     List.of(
@@ -34,9 +31,8 @@ final class ReportRows {
                             "%,.0f".formatted(result.minRate()),
                             "%,.0f".formatted(result.maxRate()),
                             millis(result.percentileMillis(50)),
-                            // pgbench reports only the mean, which is shown in the p50 column.
-                            isPgbench ? "" : millis(result.percentileMillis(99)),
-                            isPgbench ? "" : millis(result.percentileMillis(99.9)),
+                            millis(result.percentileMillis(99)),
+                            millis(result.percentileMillis(99.9)),
                             ratioToEtcd(result, results),
                             walBytes(result)),
                     List.of(formatByKind(result.cpuMicrosPerOperation()), formatByKind(result.peakMemoryMegabytes())));
@@ -74,7 +70,7 @@ final class ReportRows {
         }
     }
 
-    /** The summary and tables of the recovery benchmark. Each table starts with its header row. */
+    /** The summary and the table of the recovery benchmark. The table starts with its header row. */
     record RecoveryRows(RecoveryResult recovery) {
         private static final List<String> HEADERS =
                 List.of("", "seconds", "per s", "p50 ms", "p99 ms", "p99.9 ms", "errors", "lost c-s");
@@ -105,26 +101,6 @@ final class ReportRows {
                     row("before", recovery.before()),
                     row("until down", recovery.untilDown()),
                     row("recovering", recovery.recovering()));
-        }
-
-        Stream<List<String>> timeline() {
-            List<TimelineSecond> all = recovery.timeline();
-            return Stream.concat(
-                    Stream.of(List.of(
-                            "second", "p50 ms", "p99 ms", "slowest ms", "errors", "lost c-s", "under-replicated")),
-                    IntStream.range(0, all.size()).mapToObj(second -> row(second + 1, all.get(second))));
-        }
-
-        private static List<String> row(int second, TimelineSecond entry) {
-            Interval interval = entry.interval();
-            return List.of(
-                    "%d".formatted(second),
-                    millis(interval, 50),
-                    millis(interval, 99),
-                    millis(interval, 100),
-                    "%,d".formatted(interval.sample().errors()),
-                    "%,d".formatted(interval.lostClientSeconds()),
-                    "%,d".formatted(entry.underReplicated()));
         }
 
         private static List<String> row(String name, Interval interval) {

@@ -1,2 +1,2 @@
-/** The results as text, HTML and JSON. Start with {@link io.trivet.benchmark.report.BenchmarkResults}. */
+/** The results as text and JSON. Start with {@link io.trivet.benchmark.report.BenchmarkResults}. */
 package io.trivet.benchmark.report;

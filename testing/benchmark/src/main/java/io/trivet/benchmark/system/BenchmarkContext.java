@@ -8,7 +8,6 @@ import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
@@ -22,7 +21,6 @@ import io.vertx.sqlclient.RowSet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The resources that all measured systems share: the work directory, HTTP and SQL clients, and the terminal. */
 public record BenchmarkContext(
@@ -49,14 +47,6 @@ public record BenchmarkContext(
     BenchmarkContext with(HttpAccess access) {
         LocalHttpClient client = new LocalHttpClient(vertx, HTTP_TIMEOUT, MAX_CONNECTIONS_PER_NODE, access);
         return new BenchmarkContext(directory, wrkScript, vertx, client, terminal, cancellation);
-    }
-
-    static List<Integer> freePorts(int lowest, int count) {
-        return IntStream.range(lowest, lowest + 1_000)
-                .filter(LocalPorts::isFree)
-                .limit(count)
-                .boxed()
-                .toList();
     }
 
     /** @param api the request format, {@code trivet} or {@code etcd} */
@@ -103,7 +93,7 @@ public record BenchmarkContext(
     }
 
     /** Runs SQL on a temporary connection. */
-    Future<RowSet<Row>> query(PostgresAccess database, String sql) {
+    private Future<RowSet<Row>> query(PostgresAccess database, String sql) {
         PgConnectOptions options = new PgConnectOptions()
                 .setHost(database.host())
                 .setPort(database.port())

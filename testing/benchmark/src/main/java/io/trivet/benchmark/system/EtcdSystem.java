@@ -1,7 +1,6 @@
 package io.trivet.benchmark.system;
 
 import io.etcd.jetcd.Client;
-import io.trivet.benchmark.etcd.EtcdProcess;
 import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
@@ -14,6 +13,7 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import io.trivet.benchmark.tools.EtcdProcess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;
@@ -25,14 +25,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** A three-node etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
 public final class EtcdSystem implements SystemUnderTest, BulkStore {
-    private static final int NODES = 3;
-    private static final int LOWEST_PORT = 23_790;
-
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** By default, etcd rejects writes beyond 2 GB, and transactions with more than 128 operations. */
     private static final String[] OPTIONS = {
@@ -44,9 +39,9 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     private final List<EtcdProcess> nodes;
     private final List<Client> clients;
 
-    private EtcdSystem(BenchmarkContext context, List<Integer> ports, List<EtcdProcess> nodes) {
+    private EtcdSystem(BenchmarkContext context, List<EtcdProcess> nodes) {
         this.context = context;
-        this.ports = ports;
+        this.ports = nodes.stream().map(EtcdProcess::port).toList();
         this.nodes = nodes;
         this.clients = ports.stream()
                 .map(port -> Client.builder().endpoints(LocalPorts.url(port)).build())
@@ -54,17 +49,8 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     }
 
     public static EtcdSystem start(BenchmarkContext context) {
-        List<Integer> free = BenchmarkContext.freePorts(LOWEST_PORT, 2 * NODES);
-        List<Integer> ports = free.subList(0, NODES);
-        List<Integer> peers = free.subList(NODES, 2 * NODES);
-        String cluster = IntStream.range(0, NODES)
-                .mapToObj(i -> EtcdProcess.clusterEntry(name(i), peers.get(i)))
-                .collect(Collectors.joining(","));
-        List<EtcdProcess> nodes = IntStream.range(0, NODES)
-                .mapToObj(i -> EtcdProcess.start(
-                        context.directory().path(), name(i), ports.get(i), peers.get(i), cluster, OPTIONS))
-                .toList();
-        EtcdSystem etcd = new EtcdSystem(context, ports, nodes);
+        EtcdSystem etcd = new EtcdSystem(
+                context, EtcdProcess.startCluster(context.directory().path(), OPTIONS));
         try {
             etcd.awaitHealth();
             return etcd;
@@ -72,10 +58,6 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
             etcd.close();
             throw e;
         }
-    }
-
-    private static String name(int index) {
-        return "e" + (index + 1);
     }
 
     private void awaitHealth() {
@@ -146,7 +128,7 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
 
     private Future<JsonObject> call(int node, String path, JsonObject content) {
         return context.http()
-                .post(ports.get(node % NODES), path, content.toBuffer())
+                .post(ports.get(node % ports.size()), path, content.toBuffer())
                 .compose(response -> response.isOk()
                         ? Future.succeededFuture(response.json())
                         : Future.failedFuture("status " + response.status() + ": " + response.text()));

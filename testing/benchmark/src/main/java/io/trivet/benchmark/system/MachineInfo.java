@@ -1,6 +1,6 @@
 package io.trivet.benchmark.system;
 
-import io.trivet.benchmark.load.ExternalTool;
+import io.trivet.benchmark.tools.Checkout;
 import io.trivet.postgres.PostgresBinaries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +24,9 @@ public final class MachineInfo {
 
     private MachineInfo() {}
 
-    public static Map<String, String> collect(WorkDirectory directory, String commit) {
+    public static Map<String, String> collect(WorkDirectory directory) {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("Trivet", commit);
+        facts.put("Trivet", Checkout.commit());
         facts.put(
                 "processor",
                 Runtime.getRuntime().availableProcessors() + " x " + find(PROCESSOR, "/proc/cpuinfo", "unknown"));
@@ -38,11 +37,6 @@ public final class MachineInfo {
         facts.put("Java", System.getProperty("java.runtime.version"));
         facts.put("PostgreSQL", Integer.toString(PostgresBinaries.current().version()));
         return facts;
-    }
-
-    /** Runs a version command and returns its first line, such as {@code etcd Version: 3.4.23}. */
-    public static String version(String... command) {
-        return ExternalTool.firstLine(List.of(command)).replaceFirst(" \\[.*| Copyright.*", "");
     }
 
     private static String find(Pattern pattern, String file, String fallback) {

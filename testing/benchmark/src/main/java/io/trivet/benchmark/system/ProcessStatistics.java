@@ -84,7 +84,6 @@ public record ProcessStatistics(Map<ProcessKind, List<Long>> pids) {
         CONTROLLER("controller"),
         POSTGRES("PostgreSQL"),
         ETCD("etcd"),
-        ROUTE("vertx-web"),
         LOAD("load");
 
         private final String title;

@@ -3,7 +3,6 @@ package io.trivet.benchmark.system;
 import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
-import io.trivet.benchmark.load.ExternalTool;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
 import io.trivet.benchmark.load.JavaClientLoad;
@@ -12,6 +11,8 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import io.trivet.benchmark.tools.Checkout;
+import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.local.LocalCluster;
@@ -46,15 +47,13 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     private static final Pattern HEAP_USED = Pattern.compile("(?m)^jvm_memory_used_bytes\\{area=\"heap\".*} (\\S+)$");
 
     private final BenchmarkContext context;
-    private final String localScript;
     private final Path dataDirectory;
     private final int port;
     private final int workers;
     private TrivetClient client;
 
-    private TrivetSystem(BenchmarkContext context, String localScript, int port, int workers) {
+    private TrivetSystem(BenchmarkContext context, int port, int workers) {
         this.context = context;
-        this.localScript = localScript;
         this.dataDirectory = context.directory().resolve("trivet-" + port);
         this.port = port;
         this.workers = workers;
@@ -63,8 +62,8 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     /**
      * @param port the controller's port; the workers use the following ports
      */
-    public static TrivetSystem start(BenchmarkContext context, String localScript, int port, int workers, TlsMode tls) {
-        TrivetSystem trivet = new TrivetSystem(context, localScript, port, workers);
+    public static TrivetSystem start(BenchmarkContext context, int port, int workers, TlsMode tls) {
+        TrivetSystem trivet = new TrivetSystem(context, port, workers);
         try {
             trivet.runLocal(
                     context.cancellation(),
@@ -78,7 +77,7 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
             // The certificates and the token exist only after the start.
             HttpAccess access =
                     LocalCluster.findAccess(trivet.dataDirectory, port).orElseThrow();
-            return new TrivetSystem(context.with(access), localScript, port, workers);
+            return new TrivetSystem(context.with(access), port, workers);
         } catch (RuntimeException e) {
             trivet.close();
             throw e;
@@ -86,7 +85,7 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     }
 
     private void runLocal(Cancellation cancellation, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(localScript));
+        List<String> command = new ArrayList<>(List.of(Checkout.LOCAL_SCRIPT));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data", dataDirectory.toString()));
         ExternalTool.run(cancellation, TIMEOUT, command);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
+import io.trivet.benchmark.tools.BenchArguments;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
 import java.util.List;
@@ -12,11 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
-/** Tests the demo's options, and how they select faults and keys. */
+/** Tests the options of {@code testing/bench faults}, and how they select faults and keys. */
 class AvailabilityOptionsTest {
     private static AvailabilityOptions parse(String... arguments) {
-        return AvailabilityOptions.parse(List.of(arguments));
+        AvailabilityOptions options = new AvailabilityOptions();
+        BenchArguments.parse(new CommandLine(options), arguments);
+        options.validate();
+        return options;
     }
 
     private static void assertUsageError(String words, String... arguments) {
@@ -49,8 +54,8 @@ class AvailabilityOptionsTest {
 
     @Test
     void rejectsInvalidOptions() {
-        assertUsageError("Unknown option --what", "--what");
-        assertUsageError("needs a value", "--ports");
+        assertUsageError("Unknown option: '--what'", "--what");
+        assertUsageError("Missing required parameter", "--ports");
         assertUsageError("must be used together", "--break", "false");
         assertUsageError("starts its own cluster", "--etcd", "--data", "x");
         assertUsageError("three numbers", "--seconds", "3,4");

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BenchmarkPlanTest {
-    private static final Set<String> ALL = Set.of("put", "get", "mix", "hot", "floor", "ceiling");
+    private static final Set<String> ALL = Set.of("put", "get", "mix", "hot");
 
     private static BenchmarkPlan.Selection selection(Preset preset) {
         return new BenchmarkPlan.Selection(preset, ALL, List.of(), List.of(), List.of(), false);
@@ -23,10 +23,8 @@ class BenchmarkPlanTest {
         assertEquals(
                 List.of(DataSet.DEFAULT),
                 plan.groups().stream().map(BenchmarkPlan.Group::data).toList());
-        assertEquals(3 * 2 * 3 + 7, plan.count());
-        assertEquals(
-                Set.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC, Subject.POSTGRES, Subject.ROUTE),
-                plan.subjects());
+        assertEquals(3 * 2 * 3 + 2, plan.count());
+        assertEquals(Set.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC), plan.subjects());
     }
 
     @Test

@@ -79,23 +79,10 @@ class PerformanceTargetsTest {
     }
 
     @Test
-    void aPutIsThreeRowsAndAnUpsertSixtyFour() {
-        Target target = target(
-                "rows of PUT",
-                result(Workload.PUT, 256, Subject.TRIVET, 640),
-                result(Workload.SORTED, 8, Subject.POSTGRES, 100));
-        assertEquals("0.30", target.found());
-    }
-
-    @Test
-    void theReportsShowEachResultAndEscapeNothingTwice() {
+    void theReportsShowEachResult() {
         BenchmarkResults results = new BenchmarkResults(
-                Map.of("etcd", "3 < 4"),
-                Map.of(),
-                List.of(result(Workload.PUT, 64, Subject.TRIVET, 1_234)),
-                Optional.empty());
+                Map.of(), Map.of(), List.of(result(Workload.PUT, 64, Subject.TRIVET, 1_234)), Optional.empty());
         assertTrue(new TextResults(results).text().contains("1,234"));
-        assertTrue(new HtmlResults(results).html().contains("3 &lt; 4"));
         assertEquals(
                 1_234,
                 new JsonResults(results)

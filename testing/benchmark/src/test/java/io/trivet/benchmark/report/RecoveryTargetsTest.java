@@ -63,7 +63,6 @@ class RecoveryTargetsTest {
         BenchmarkResults results = results(101_000, interval(6, 1_000, 0), interval(8, 2_000, 0));
         assertTrue(
                 new TextResults(results).text().contains("fully replicated 8.0 s later: 101,000 rows, 12,625 per s"));
-        assertTrue(new HtmlResults(results).html().contains("12,625"));
         assertEquals(
                 12_625, new JsonResults(results).json().getJsonObject("heal").getDouble("rows_per_second"));
     }

@@ -1,4 +1,4 @@
-package io.trivet.benchmark.load;
+package io.trivet.benchmark.tools;
 
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
@@ -40,6 +40,16 @@ public final class ExternalTool implements AutoCloseable {
     public static String run(Cancellation cancellation, Duration timeout, List<String> command) {
         try (ExternalTool tool = start(command)) {
             return tool.await(cancellation, timeout);
+        }
+    }
+
+    /** Returns the version of a program, such as {@code etcd 3.4.23}. Fails with advice if it is not installed. */
+    public static String version(String program, String debianPackage) {
+        try {
+            return firstLine(List.of(program, "--version")).replaceAll(" Version:| \\[.*| Copyright.*", "");
+        } catch (UserError missing) {
+            throw UserError.usage(
+                    missing.getMessage() + " On Debian or Ubuntu, install it with: apt-get install " + debianPackage);
         }
     }
 

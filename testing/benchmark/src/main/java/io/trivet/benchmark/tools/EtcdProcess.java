@@ -1,19 +1,23 @@
-package io.trivet.benchmark.etcd;
+package io.trivet.benchmark.tools;
 
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** One node of a local etcd cluster, for comparisons with Trivet. It keeps its data across restarts. */
 public final class EtcdProcess implements AutoCloseable {
+    private static final int NODES = 3;
+    /** Below the ephemeral port range. Otherwise a restarted node could find its port taken. */
+    private static final int LOWEST_PORT = 23_790;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final int LOG_TAIL_CHARS = 2_000;
 
@@ -32,12 +36,28 @@ public final class EtcdProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a node without waiting until it is ready.
+     * Starts all nodes of a cluster on free ports, without waiting until they are ready.
      *
      * @param directory holds the data and logs of all nodes
-     * @param initialCluster the {@link #clusterEntry} of every node, separated by commas
      */
-    public static EtcdProcess start(
+    public static List<EtcdProcess> startCluster(Path directory, String... extraOptions) {
+        int[] ports = IntStream.range(LOWEST_PORT, LOWEST_PORT + 1_000)
+                .filter(LocalPorts::isFree)
+                .limit(2 * NODES)
+                .toArray();
+        String cluster = IntStream.range(0, NODES)
+                .mapToObj(i -> name(i) + "=" + LocalPorts.url(ports[NODES + i]))
+                .collect(Collectors.joining(","));
+        return IntStream.range(0, NODES)
+                .mapToObj(i -> start(directory, name(i), ports[i], ports[NODES + i], cluster, extraOptions))
+                .toList();
+    }
+
+    private static String name(int index) {
+        return "e" + (index + 1);
+    }
+
+    private static EtcdProcess start(
             Path directory, String name, int port, int peerPort, String initialCluster, String... extraOptions) {
         String clientUrl = LocalPorts.url(port);
         String peerUrl = LocalPorts.url(peerPort);
@@ -50,23 +70,9 @@ public final class EtcdProcess implements AutoCloseable {
         return new EtcdProcess(directory, name, port, command);
     }
 
-    public static String clusterEntry(String name, int peerPort) {
-        return name + "=" + LocalPorts.url(peerPort);
-    }
-
     /** Returns the installed version, for example {@code etcd 3.4.23}. */
     public static String version() {
-        try {
-            Process process = new ProcessBuilder("etcd", "--version").start();
-            try (BufferedReader lines = process.inputReader()) {
-                return Optional.ofNullable(lines.readLine())
-                        .map(line -> line.replace(" Version:", ""))
-                        .orElse("etcd");
-            }
-        } catch (IOException e) {
-            throw UserError.usage("Cannot find etcd (" + e.getMessage()
-                    + "). On Debian or Ubuntu, install it with: apt-get install etcd-server");
-        }
+        return ExternalTool.version("etcd", "etcd-server");
     }
 
     private ProcessControl launch() {
