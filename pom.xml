@@ -313,6 +313,8 @@
             <redirectTestOutputToFile>${tests.hideOutput}</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>
             <systemPropertyVariables>
+              <!-- Vert.x encrypts each private key that it reads, which would take half of the time of the TLS tests. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
               <trivet.root>${maven.multiModuleProjectDirectory}</trivet.root>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.extensions.autodetection.include>io.trivet.*</junit.jupiter.extensions.autodetection.include>

@@ -29,7 +29,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** The command {@code deploy/users}. A new token is alone on standard output, so that scripts can capture it. */
+/** The command {@code trivet users}. A new token is alone on standard output, so that scripts can capture it. */
 @Command(
         name = "users",
         description = "Manages users and tokens in the file that USERS_FILE names.",

@@ -24,16 +24,13 @@ class InternalApiTest {
     private static final String PERMITTED = """
             BoundedPacketDecoder      limits the size of Hazelcast's packets
             BusFrameDecoder           allocates frames that Vert.x takes over without a copy
-            ClientConnection          reaches the Netty channel of an HTTP connection
-            ClientConnections         reaches the Netty channel of an HTTP connection
             ContextFutures            creates futures on the caller's context, and a context that never closes
-            FastPath                  reaches the Netty channel and the context of an HTTP connection
             HazelcastInternals        reaches Hazelcast's heartbeats, known addresses and connections
             HazelcastPortGuard        adds TLS and limits to Hazelcast's port, which its free edition lacks
             HazelcastTlsHandlers      encrypts inside Hazelcast's network pipeline
+            HttpServerInternals       reaches the channel and the context of an HTTP connection, and avoids copies
             PostgresLoginAttempt      closes the socket that the driver leaks after a failed login
             ProcessSignal             handles signals, so that the command line can pass them to a child process
-            ResponseWriter            sends a body without a copy
             SessionFactory            recognizes a harmless exception of the event bus by its stack trace
             SharedDataProvider        implements a service interface of Vert.x that has an internal parameter
             SharedEventLoopTransport  shares an event loop between two instances of Vert.x, and guards the bus port

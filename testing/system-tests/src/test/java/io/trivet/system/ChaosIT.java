@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.SourcePatch;
 import io.trivet.system.chaos.ChaosMutant;
@@ -30,6 +31,7 @@ class ChaosIT {
 
     private final Duration time = Duration.ofMinutes(Long.getLong("minutes", TestRun.LONG ? 2 : 1));
     private final long seed = Long.getLong("seed", System.currentTimeMillis());
+    private final boolean clocks = Boolean.getBoolean("clocks");
     private final Optional<ChaosMutant> mutant = Optional.ofNullable(System.getProperty("mutant"))
             .filter(name -> !name.isEmpty())
             .map(ChaosMutant::named);
@@ -55,11 +57,11 @@ class ChaosIT {
 
     private void run(Optional<ChaosMutant> bug) throws IOException {
         if (Boolean.getBoolean("compose")) {
+            assertTrue(bug.isEmpty() && !clocks, "-Dcompose runs unpatched code, so it allows no -Dmutant or -Dclocks.");
             run(new ComposeTestCluster(), Optional.empty());
         } else {
             List<SourcePatch> patches = new ArrayList<>();
             bug.map(ChaosMutant::patch).ifPresent(patches::add);
-            boolean clocks = Boolean.getBoolean("clocks");
             if (clocks) {
                 patches.add(ClockOffset.PATCH);
             }
@@ -68,6 +70,7 @@ class ChaosIT {
                     WORKERS,
                     patches.isEmpty() ? LocalTestCluster.PROGRAM : patchedCommand(patches),
                     clocks);
+            cluster.useTlsByDefault();
             run(cluster, Optional.of(cluster));
         }
     }

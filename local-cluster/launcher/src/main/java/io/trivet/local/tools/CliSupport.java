@@ -1,11 +1,10 @@
 package io.trivet.local.tools;
 
 import io.trivet.postgres.PostgresException;
-import java.util.Deque;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 
-/** Runs a command-line tool: handles Ctrl-C, reads option values and reports errors. */
+/** Runs a command-line tool: handles Ctrl-C and reports errors. */
 public final class CliSupport {
     private CliSupport() {}
 
@@ -41,17 +40,6 @@ public final class CliSupport {
             terminal.printError(e.getMessage());
             return UserError.EXIT_FAILED;
         }
-    }
-
-    /** Reads the value of {@code --name=value}, or takes that of {@code --name value} from the remaining arguments. */
-    public static String optionValue(String argument, String name, Deque<String> remaining) {
-        if (argument.length() > name.length()) {
-            return expandTilde(argument.substring(name.length() + 1));
-        }
-        if (remaining.isEmpty()) {
-            throw UserError.usage(name + " needs a value.");
-        }
-        return remaining.removeFirst();
     }
 
     /** Shells do not expand a tilde that follows the equals sign of an option. */

@@ -43,13 +43,6 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
         print(interactive ? unwrapped(ERASE_LINE + line) : line + System.lineSeparator());
     }
 
-    /** Leaves the last progress line on the screen and moves below it. */
-    public void endProgress() {
-        if (interactive) {
-            println("");
-        }
-    }
-
     /** Turns off wrapping for this line, because only the last row of a wrapped line would be overwritten. */
     public static String unwrapped(String line) {
         return "\033[?7l" + line + "\033[?7h";

@@ -140,7 +140,11 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     @Override
     public void start() {
-        start(TlsMode.parse(System.getProperty("tls", TlsMode.OFF.text())));
+        start(TlsMode.parse(System.getProperty("tls", defaultTls.text())));
+    }
+
+    public void useTlsByDefault() {
+        defaultTls = TlsMode.CLUSTER;
     }
 
     public void start(TlsMode tls) {

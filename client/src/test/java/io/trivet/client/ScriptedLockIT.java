@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests locks against a node whose answer depends on the kind of request. */
 @Timeout(60)
-class ScriptedLockTest extends ScriptedClientFixture {
+class ScriptedLockIT extends ScriptedClientFixture {
     private static final LockOptions SHORT = new LockOptions().setLease(Duration.ofSeconds(3));
 
     private final AtomicInteger renewals = new AtomicInteger();

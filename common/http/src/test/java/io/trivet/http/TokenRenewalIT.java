@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces a token in a real users file while a client keeps writing. */
 @ExtendWith(VertxExtension.class)
-final class TokenRenewalTest {
+final class TokenRenewalIT {
     @Test
     void noRequestFails(Vertx vertx, @TempDir Path directory) throws IOException, TimeoutException {
         Path file = directory.resolve("users.json");
