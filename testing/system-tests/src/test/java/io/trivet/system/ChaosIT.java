@@ -1,6 +1,7 @@
 package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.SourcePatch;
 import io.trivet.system.chaos.ChaosMutant;
@@ -57,7 +58,8 @@ class ChaosIT {
 
     private void run(Optional<ChaosMutant> bug) throws IOException {
         if (Boolean.getBoolean("compose")) {
-            assertTrue(bug.isEmpty() && !clocks, "-Dcompose runs unpatched code, so it allows no -Dmutant or -Dclocks.");
+            assertTrue(
+                    bug.isEmpty() && !clocks, "-Dcompose runs unpatched code, so it allows no -Dmutant or -Dclocks.");
             run(new ComposeTestCluster(), Optional.empty());
         } else {
             List<SourcePatch> patches = new ArrayList<>();
