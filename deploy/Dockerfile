@@ -1,11 +1,19 @@
 # The image for every Trivet node. deploy/container/run lists its commands. Build it from the repository root:
 #   docker build -t trivet -f deploy/Dockerfile .
 
+FROM maven:3.9.16-eclipse-temurin-25-noble AS poms
+WORKDIR /build
+COPY . ./
+RUN find . -type f ! -name pom.xml -delete && find . -type d -empty -delete
+
 FROM maven:3.9.16-eclipse-temurin-25-noble AS build
 WORKDIR /build
-# The cache keeps Maven's downloads, so that only the first build needs a network.
+# A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
+COPY --from=poms /build/ ./
+RUN mvn -B -q -pl deploy/distribution -am package -Dmaven.test.skip \
+ && find . -name target -prune -exec rm -r {} +
 COPY . ./
-RUN --mount=type=cache,target=/root/.m2 mvn -B -q -pl deploy/distribution -am package -Dmaven.test.skip
+RUN mvn -B -q -pl deploy/distribution -am package -Dmaven.test.skip
 # Trivet's jars get their own small layer. The image does not need the embedded PostgreSQL.
 RUN mv deploy/distribution/target/trivet installation \
  && rm installation/lib/embedded-postgres*.jar installation/lib/xz-*.jar \

@@ -27,7 +27,7 @@ find_java() {
 }
 
 # is_built MODULE JAR FOLDER...: succeeds if no main source or pom in the folders is newer than the module's last build.
-# Deleting a source updates its directory's timestamp.
+# The pattern $more_sources adds other files. Deleting a source updates its directory's timestamp.
 is_built() (
   cd "$root"
   # Prefer the stamp: the jar's timestamp would hide edits made during the build. A plain Maven run leaves no stamp.
@@ -35,7 +35,7 @@ is_built() (
   [ -f "$last" ] || last=$2
   # The file built.new exists while a build is running, or if it has failed.
   [ -f "$2" ] && [ ! -f "$1/target/built.new" ] && [ -z "$(find pom.xml "${@:3}" -name target -prune -o \
-    \( -name pom.xml -o -path '*/src/main*' \) -newer "$last" -print -quit 2>/dev/null)" ]
+    \( -name pom.xml -o -path '*/src/main*' -o -path "${more_sources:-}" \) -newer "$last" -print -quit 2>/dev/null)" ]
 )
 
 # Prints the PID and command line of a live process. The command line guards against a reused PID.
@@ -101,7 +101,7 @@ as_pattern() {
   printf '%s\n' "$1" | sed 's/[][\.*^$+?(){}|]/\\&/g'
 }
 
-# build MODULE JAR MAVEN_OPTION FOLDER...: builds the module unless it is up to date, or a program runs from the jar.
+# build MODULE JAR MAVEN_OPTION FOLDER...: builds the module unless it is up to date. Exits if that fails.
 build() {
   local module=$1 jar=$2 option=$3 stamp=$root/$1/target/built
   shift 3
@@ -111,8 +111,9 @@ build() {
   if is_built "$module" "$jar" "$@"; then
     :
   elif pgrep -f -- "-cp $(as_pattern "${jar%.jar}")" >/dev/null 2>&1; then
-    echo "Using an outdated build, because Trivet is running from it. To rebuild, stop Trivet first," \
-      "for example with 'deploy/local down'." >&2
+    echo "Cannot rebuild the changed sources while a program runs from $jar." \
+      "Stop it first; for a cluster, use 'deploy/local down'." >&2
+    exit 2
   elif ! "$java" --list-modules | grep -q '^jdk.compiler'; then
     echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer, or point JAVA_HOME to it." >&2
     exit 2

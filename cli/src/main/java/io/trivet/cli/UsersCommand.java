@@ -211,7 +211,8 @@ final class UsersCommand {
                 names = "--expires",
                 paramLabel = "WHEN",
                 defaultValue = "90d",
-                description = "A duration, or a date as YYYY-MM-DD. Default: ${DEFAULT-VALUE}.")
+                description = "A duration such as 30d, 12h or 5m (minutes), or a date as YYYY-MM-DD."
+                        + " Default: ${DEFAULT-VALUE}.")
         private String text;
 
         Instant toInstant() {

@@ -73,6 +73,11 @@ public final class NodeMain implements Callable<Integer> {
     private boolean help;
 
     public static void main(String[] arguments) {
+        // Java has no option that makes this limit follow the heap. Netty reads it when its first class is loaded.
+        System.getProperties()
+                .putIfAbsent(
+                        "io.netty.maxDirectMemory",
+                        Long.toString(Runtime.getRuntime().maxMemory() / 2));
         int code = new CommandLine(new NodeMain()).setExpandAtFiles(false).execute(arguments);
         // After a successful start, the threads of Vert.x keep the process alive.
         if (code != 0) {

@@ -30,12 +30,16 @@ final class LocalClient implements AutoCloseable {
     static final Duration MOVE_STALL_TIMEOUT = Duration.ofMinutes(10);
 
     private final LocalSecurity security;
+    private final List<NodeProcess> nodes;
+    private final Optional<String> token;
     private final CliRuntime runtime;
     private final TrivetClient client;
 
     /** @param token replaces the token of the cluster's operator */
     LocalClient(LocalSecurity security, List<NodeProcess> nodes, Optional<String> token) {
         this.security = security;
+        this.nodes = nodes;
+        this.token = token;
         JsonObject credentials = security.clientCredentials();
         TrivetClientOptions options = new TrivetClientOptions()
                 .setAddresses(nodes.stream().map(NodeProcess::address).toList())
@@ -76,7 +80,10 @@ final class LocalClient implements AutoCloseable {
     }
 
     ClusterOverview overview() {
-        return new ClusterOverview(call(trivet -> trivet.admin().cluster()));
+        // If no node answers at once, the client retries, and explains its failure.
+        return tryOverview()
+                .orElseGet(
+                        () -> new ClusterOverview(call(trivet -> trivet.admin().cluster())));
     }
 
     /**
@@ -95,7 +102,7 @@ final class LocalClient implements AutoCloseable {
         long changedNanos = System.nanoTime();
         try (MoveProgressBar bar =
                 new MoveProgressBar(label, new PrintWriter(terminal.out(), true), terminal.interactive())) {
-            while (System.nanoTime() - changedNanos < stallTimeout.toNanos()) {
+            while (true) {
                 Optional<ClusterOverview> overview = tryOverview();
                 if (overview.isPresent()) {
                     int before = remaining;
@@ -106,21 +113,22 @@ final class LocalClient implements AutoCloseable {
                 if (remaining == 0) {
                     return;
                 }
+                if (System.nanoTime() - changedNanos > stallTimeout.toNanos()) {
+                    throw new UserError("No progress for " + stallTimeout.toSeconds() + " s. " + unfinished);
+                }
                 if (context.cancellation().await(POLL_INTERVAL)) {
                     throw UserError.interrupted(unfinished);
                 }
             }
         }
-        throw new UserError("No progress for " + stallTimeout.toSeconds() + " s. " + unfinished);
     }
 
-    /** A failure must not end the wait as "not done", because the command is already stored. */
+    /** Asks the controllers first. The client would ask any node, and a worker may still have an old cluster map. */
     private Optional<ClusterOverview> tryOverview() {
-        try {
-            return Optional.of(overview());
-        } catch (TrivetException noAnswer) {
-            return Optional.empty();
-        }
+        return nodes.stream()
+                .filter(NodeProcess::canRespond)
+                .flatMap(node -> node.probeOverview(token).stream())
+                .findFirst();
     }
 
     @Override

@@ -26,7 +26,7 @@ record NodeCommandLine(
     static final String OPTIONS_PROPERTY = "trivet.jvmOptions";
 
     /** Five nodes and four PostgreSQL servers must fit on a small laptop. */
-    private static final List<String> MEMORY = List.of("-Xmx192m", "-XX:MaxDirectMemorySize=96m");
+    private static final String HEAP = "-Xmx192m";
 
     /** Enough for every lane to get its own loop. A loop starts its thread only when it is used. */
     private static final int MAX_EVENT_LOOPS = 72;
@@ -51,7 +51,7 @@ record NodeCommandLine(
         command.add("-Dtrivet.node=" + settingsFile);
         // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
         archive.ifPresent(file -> command.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off")));
-        command.addAll(MEMORY);
+        command.add(HEAP);
         command.addAll(jvmOptions());
         command.addAll(List.of("-cp", classPath, NodeMain.class.getName()));
         command.add(node.isWorker() ? workerRole : controllerRole);

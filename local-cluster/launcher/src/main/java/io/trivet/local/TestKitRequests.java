@@ -9,6 +9,7 @@ import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,9 @@ final class TestKitRequests implements AutoCloseable {
                     return result.get();
                 }
             } catch (TrivetException failed) {
+                if (failed.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+                    throw new UserError(failed.getMessage());
+                }
                 reason = " " + failed.getMessage();
             }
             cancellation.sleep(POLL_INTERVAL);

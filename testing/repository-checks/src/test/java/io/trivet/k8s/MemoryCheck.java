@@ -43,7 +43,7 @@ final class MemoryCheck implements ManifestCheck {
     private static void checkJvm(Container trivet, Problems problems) {
         long limit = limitMegabytes(trivet);
         long heap = limit * ProductFacts.heapPercentage() / 100;
-        // Buffers count in the memory budget, which is a quarter of the heap. Netty's pools can double that.
+        // NodeMain sets this limit.
         long direct = heap / 2;
         problems.require(
                 heap + direct + JVM_OVERHEAD_MEGABYTES <= limit,

@@ -91,9 +91,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private void admit(Privilege privilege, RequestTarget target, Runnable next) {
         try {
             server.guard.check(method, version, headers, target);
-            if (bufferedBytes() > 0) {
-                ticket.reserve(bufferedBytes());
-            }
+            ticket.resize(bufferedBytes());
             if (privilege == Privilege.NONE) {
                 next.run();
             } else {

@@ -63,6 +63,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private final int port;
     private final WorkerSet workerSet;
     private final boolean clocks;
+    private TlsMode defaultTls = TlsMode.OFF;
     private boolean closed;
 
     public LocalTestCluster(int controllers, int workers) throws IOException {
