@@ -87,7 +87,7 @@
 
     <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
          pay off. The profile "long" overrides them. -->
-    <tests.java>-XX:TieredStopAtLevel=1</tests.java>
+    <tests.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.java>
     <!-- Run tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
     <tests.forks>2</tests.forks>
     <!-- Many tests log failures that they cause on purpose. Their output is in target/*-reports. -->
@@ -451,27 +451,16 @@
           </dependency>
         </dependencies>
         <configuration>
+          <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
+          <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <violationSeverity>info</violationSeverity>
         </configuration>
-        <executions>
-          <execution>
-            <id>style</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
-              <includeTestSourceDirectory>true</includeTestSourceDirectory>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Adds the slow tests, whose names end in IT: ./mvnw verify -Pfull -->
+    <!-- Adds Checkstyle and the slow tests, whose names end in IT: ./mvnw verify -Pfull -->
     <profile>
       <id>full</id>
       <modules>
@@ -488,6 +477,18 @@
                 <goals>
                   <goal>integration-test</goal>
                   <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>style</id>
+                <goals>
+                  <goal>check</goal>
                 </goals>
               </execution>
             </executions>

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the events of {@code GET /v1/watch}, and resuming a stream. */
-class WatchEndpointTest {
+class WatchEndpointIT {
     private static final HttpTestServer SERVER =
             new HttpTestServer(HttpApiSettings.DEFAULTS, new WatchSettings(3, 64 << 10, 300));
 

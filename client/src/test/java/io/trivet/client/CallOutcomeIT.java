@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CallOutcomeTest extends ScriptedClientFixture {
+class CallOutcomeIT extends ScriptedClientFixture {
     private static final String KEY = "Idempotency-Key";
 
     private static Handler<HttpServerRequest> answer(String text) {

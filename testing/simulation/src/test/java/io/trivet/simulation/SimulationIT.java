@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a few hundred fixed seeds. Use testing/simulate to try new ones. */
-final class SimulationTest {
+final class SimulationIT {
     private static final int SEEDS = 250;
 
     private static final RunCounters TOTAL = new RunCounters();
@@ -28,7 +28,7 @@ final class SimulationTest {
     static void run() {
         LongStream.range(0, SEEDS)
                 .mapToObj(seed -> Simulation.run(seed, RunOptions.DEFAULT))
-                .forEach(SimulationTest::add);
+                .forEach(SimulationIT::add);
     }
 
     private static void add(RunResult outcome) {
