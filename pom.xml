@@ -307,6 +307,8 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <skip>${tests.skipQuick}</skip>
+            <!-- Verifying the classes of the libraries again in every module would only cost time. -->
+            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>

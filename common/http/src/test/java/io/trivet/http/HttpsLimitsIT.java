@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the limits of the HTTP server hold before, during and after a TLS handshake. */
 class HttpsLimitsIT extends HttpsFixture {
     @Nested
-    class SlowReaders extends SlowReaderTest {
+    class SlowReaders extends SlowReaderIT {
         @Override
         HttpTestServer start(HttpApiSettings settings) {
             return startServer(settings);
@@ -30,7 +30,7 @@ class HttpsLimitsIT extends HttpsFixture {
     }
 
     @Nested
-    class HeaderMemory extends ConnectionMemoryTest {
+    class HeaderMemory extends ConnectionMemoryIT {
         @Override
         HttpTestServer start(HttpApiSettings settings) {
             return startServer(settings);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An open snapshot keeps all dead rows. The statements of a lane must not read them. */
 @ExtendWith(SharedPostgresExtension.class)
-class LongTransactionTest {
+class LongTransactionIT {
     private static final int MAX_PAGES = 30;
 
     private TestDatabase database;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 @ExtendWith(VertxExtension.class)
-final class OidcDiscoveryTest {
+final class OidcDiscoveryIT {
     private Vertx vertx;
     private TestOidcProvider provider;
 

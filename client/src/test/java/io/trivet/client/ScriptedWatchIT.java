@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests watches and views with scripted streams, lists and reads. Each value is also its ETag. */
 @Timeout(60)
-class ScriptedWatchTest extends ScriptedClientFixture {
+class ScriptedWatchIT extends ScriptedClientFixture {
     private static final String READY = "id: first\nevent: ready\ndata: {\"resumed\":false}\n\n";
     private static final String RESUMED = "id: resumed\nevent: ready\ndata: {\"resumed\":true}\n\n";
     private static final String RESET = "id: reset\nevent: reset\ndata: {}\n\n";
@@ -79,7 +79,7 @@ class ScriptedWatchTest extends ScriptedClientFixture {
                                 "next",
                                 next,
                                 "keys",
-                                Stream.of(pairs).map(ScriptedWatchTest::entry).toList())
+                                Stream.of(pairs).map(ScriptedWatchIT::entry).toList())
                         .encode());
     }
 
@@ -260,7 +260,7 @@ class ScriptedWatchTest extends ScriptedClientFixture {
 
     @Test
     void aViewIgnoresEventsThatAreOlderThanItsList() {
-        ScriptedNode node = node(stream(READY), page(null, "a=2"), ScriptedWatchTest::absent, value("2"));
+        ScriptedNode node = node(stream(READY), page(null, "a=2"), ScriptedWatchIT::absent, value("2"));
         view(node, new ViewOptions());
         send(node, put("gone=1"), delete("gone"), put("a=1"), delete("a"), put("a=2"), put("a=3"), delete("a"));
         expect("a:>2 up a:2>3 a:3>");

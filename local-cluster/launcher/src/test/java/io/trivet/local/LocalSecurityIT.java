@@ -27,7 +27,7 @@ import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LocalSecurityTest {
+class LocalSecurityIT {
     @TempDir
     Path data;
 

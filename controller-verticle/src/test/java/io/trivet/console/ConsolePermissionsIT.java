@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(60)
 @ExtendWith(VertxExtension.class)
-final class ConsolePermissionsTest {
+final class ConsolePermissionsIT {
     private static final Map<String, String> ALLOWED_USERS = Map.of(
             "/console/about", "viewer auditor limited operator",
             "/console/events", "viewer auditor limited operator",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The cleanup deletes the old rows of cleared partitions, and no other rows. */
 @ExtendWith(SharedPostgresExtension.class)
-class DroppedRowCleanupTest {
+class DroppedRowCleanupIT {
     private static final int P = 4;
     private static final String LEFT = "select 1 where (select count(*) from rows) = ";
     private static final StoreSettings SMALL_PAGES =

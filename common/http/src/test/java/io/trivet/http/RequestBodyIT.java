@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests request bodies that are too long, truncated, slow, chunked or encoded. */
-class RequestBodyTest {
+class RequestBodyIT {
     private static final int MAX = 200_000;
     private static final HttpApiSettings SETTINGS =
             HttpApiSettings.DEFAULTS.with(new Sizes(MAX, MAX, MAX, 16 << 10, 16 << 10));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the memory limits for headers and pipelined requests. */
-class ConnectionMemoryTest {
+class ConnectionMemoryIT {
     private static final String HEAD = "GET /health/live HTTP/1.1\r\nHost: localhost\r\n";
     private static final String MANY_FIELDS = ("a: " + "b".repeat(100) + "\r\n").repeat(90);
 

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests clients that request large responses and do not read them. */
-class SlowReaderTest {
+class SlowReaderIT {
     private static final int MIB = 1 << 20;
 
     /** Takes 6 MiB as JSON, which exceeds the socket buffers. */

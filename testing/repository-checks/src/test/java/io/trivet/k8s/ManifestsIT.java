@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs all checks on every overlay of deploy/k8s. */
 @EnabledIf("io.trivet.k8s.Kustomize#isInstalled")
-final class ManifestsTest {
+final class ManifestsIT {
     private static final List<ManifestCheck> CHECKS = List.of(
             new SelectorCheck(),
             new PortCheck(),
