@@ -15,12 +15,12 @@
   <description>The code that workers and controllers share</description>
 
   <modules>
-    <module>core</module>
+    <module>core-protocol</module>
     <module>runtime</module>
     <module>certificates</module>
     <module>security</module>
     <module>cluster</module>
-    <module>http</module>
+    <module>http-api</module>
     <module>node</module>
   </modules>
 

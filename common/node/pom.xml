@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-http</artifactId>
+      <artifactId>trivet-http-api</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-core</artifactId>
+      <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

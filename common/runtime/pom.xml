@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-core</artifactId>
+      <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-core</artifactId>
+      <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

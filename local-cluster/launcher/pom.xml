@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-core</artifactId>
+      <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -28,7 +28,7 @@
     <!-- For virtual time and in-memory storage. -->
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-core</artifactId>
+      <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
     </dependency>

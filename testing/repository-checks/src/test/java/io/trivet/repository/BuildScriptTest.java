@@ -38,7 +38,7 @@ class BuildScriptTest {
 
     @Test
     void aSourceThatWasSavedDuringABuildIsBuiltTheNextTime() throws Exception {
-        String built = "cd \"$root\"; source=common/core/src/main; mkdir -p $source; touch -t 202001010000 $source;"
+        String built = "cd \"$root\"; source=common/node/src/main; mkdir -p $source; touch -t 202001010000 $source;"
                 + " touch -t 202001010001 $target/built; touch -t 202001010005 jar; ";
         String check = "is_built deploy/distribution jar common";
         assertEquals(0, run(built + check), output);

@@ -13,7 +13,7 @@ class VersionTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             CHANGELOG.md                                               | \\A# Changelog\\s+## (\\S+)
-            common/http/src/main/resources/io/trivet/http/openapi.yaml | ^ +version: (\\d+\\.\\S+)
+            common/http-api/src/main/resources/io/trivet/http/openapi.yaml | ^ +version: (\\d+\\.\\S+)
             deploy/k8s/base/kustomization.yaml                         | newTag: (\\S+)
             deploy/k8s/overlays/production/kustomization.yaml          | newTag: (\\S+)
             deploy/k8s/overlays/production-outside/kustomization.yaml  | newTag: (\\S+)

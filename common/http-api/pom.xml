@@ -9,8 +9,8 @@
     <version>1.0.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>trivet-http</artifactId>
-  <name>Trivet HTTP</name>
+  <artifactId>trivet-http-api</artifactId>
+  <name>Trivet HTTP API</name>
   <description>The HTTP server and its three APIs</description>
 
   <dependencies>
@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-core</artifactId>
+      <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

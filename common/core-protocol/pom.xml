@@ -9,8 +9,8 @@
     <version>1.0.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>trivet-core</artifactId>
-  <name>Trivet core</name>
+  <artifactId>trivet-core-protocol</artifactId>
+  <name>Trivet core protocol</name>
   <description>The protocol, without clocks, threads or I/O of its own</description>
 
   <dependencies>
