@@ -32,7 +32,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The command {@code trivet users}. A new token is alone on standard output, so that scripts can capture it. */
 @Command(
         name = "users",
-        description = "Manages users and tokens in the file that USERS_FILE names.",
+        description = "Manages users and tokens in a file. Nodes read that file through their setting USERS_FILE.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
