@@ -87,7 +87,7 @@
 
     <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
          pay off. The profile "long" overrides them. -->
-    <tests.java>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.java>
+    <tests.java>-XX:TieredStopAtLevel=1</tests.java>
     <!-- Run tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
     <tests.forks>2</tests.forks>
     <!-- Many tests log failures that they cause on purpose. Their output is in target/*-reports. -->
@@ -307,8 +307,8 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <skip>${tests.skipQuick}</skip>
-            <!-- Verifying the classes of the libraries again in every module would only cost time. -->
-            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+            <!-- Every module starts new JVMs, and these options shorten their start. -->
+            <argLine>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
