@@ -63,14 +63,14 @@ class ProcessControlTest {
     @Test
     void releasesItsPortBeforeKillReturns() throws IOException {
         // Freeing this much memory takes a moment, during which one thread is still alive.
-        Process holder = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-Xms512m",
-                        "-XX:+AlwaysPreTouch",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        PortHolder.class.getName())
-                .start();
+        ProcessBuilder builder = new ProcessBuilder(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-Xms512m",
+                "-XX:+AlwaysPreTouch",
+                PortHolder.class.getName());
+        // As an argument, a long class path would push the marker out of the part of the command line that Java reads.
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        Process holder = builder.start();
         int port = Integer.parseInt(holder.inputReader().readLine());
         new ProcessControl(holder.pid(), PortHolder.class.getName()).kill(LIMIT);
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
