@@ -12,7 +12,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ class LoadScriptIT {
 
     private record Sent(String method, String path, String content) {}
 
-    private static Queue<Sent> sent(String api, int readPercent) throws URISyntaxException {
+    private static Queue<Sent> sent(String api, int readPercent) {
         Queue<Sent> all = new ConcurrentLinkedQueue<>();
         List<String> arguments = List.of(api, Integer.toString(readPercent), "0", DATA.prefix(), "1000", "10", "10");
         LoadSample sample = run(arguments, 200, all);
@@ -43,7 +42,7 @@ class LoadScriptIT {
         return all;
     }
 
-    private static LoadSample run(List<String> arguments, int status, Queue<Sent> all) throws URISyntaxException {
+    private static LoadSample run(List<String> arguments, int status, Queue<Sent> all) {
         assumeTrue(Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, "wrk"))));
         Vertx vertx = Vertx.vertx();
@@ -54,9 +53,7 @@ class LoadScriptIT {
                     vertx.createHttpServer()
                             .requestHandler(request -> take(request, status, all))
                             .listen(0, "127.0.0.1"));
-            Path script = Path.of(LoadScriptIT.class
-                    .getResource("/io/trivet/benchmark/load.lua")
-                    .toURI());
+            Path script = Path.of("src/main/resources/io/trivet/benchmark/load.lua");
             List<Integer> ports = List.of(server.actualPort());
             return new WrkLoad(script, HttpAccess.PLAIN, ports, 2, arguments, 0, new Cancellation())
                     .run(Duration.ofSeconds(1));
@@ -81,7 +78,7 @@ class LoadScriptIT {
     }
 
     @Test
-    void trivetRequestsUsePreloadedKeys() throws URISyntaxException {
+    void trivetRequestsUsePreloadedKeys() {
         Queue<Sent> all = sent("trivet", 50);
         all.forEach(each -> assertIsKey(each.path.substring("/v1/kv/".length())));
         all.forEach(each -> assertEquals(each.method.equals("PUT") ? 10 : 0, each.content.length()));
@@ -89,7 +86,7 @@ class LoadScriptIT {
     }
 
     @Test
-    void loadWithDeletesAcceptsNoErrorExceptNotFound() throws URISyntaxException {
+    void loadWithDeletesAcceptsNoErrorExceptNotFound() {
         List<String> arguments = List.of("trivet", "50", "10", DATA.prefix(), "1000", "50", "2000");
         Queue<Sent> all = new ConcurrentLinkedQueue<>();
         assertEquals(0, run(arguments, 404, all).errors());
@@ -98,7 +95,7 @@ class LoadScriptIT {
     }
 
     @Test
-    void etcdRequestsUsePreloadedKeys() throws URISyntaxException {
+    void etcdRequestsUsePreloadedKeys() {
         sent("etcd", 100).forEach(each -> {
             assertEquals("/v3/kv/range", each.path);
             assertIsKey(decoded(new JsonObject(each.content).getString("key")));
@@ -106,7 +103,7 @@ class LoadScriptIT {
     }
 
     @Test
-    void etcdIsSentValuesOfTheSameSize() throws URISyntaxException {
+    void etcdIsSentValuesOfTheSameSize() {
         sent("etcd", 0).forEach(each -> {
             assertEquals("/v3/kv/put", each.path);
             assertEquals(
