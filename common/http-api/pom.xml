@@ -13,6 +13,11 @@
   <name>Trivet HTTP API</name>
   <description>The HTTP server and its three APIs</description>
 
+  <properties>
+    <!-- The slow tests measure memory. They use the allocator of a node, with small chunks, for a precise result. -->
+    <argLine>-Dio.netty.allocator.type=pooled -Dio.netty.allocator.maxOrder=5</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>

@@ -35,7 +35,7 @@ final class StalledClientsIT {
     private static final String BODY = "x".repeat(60_000);
 
     /** The connections' 24 MiB, the objects at both ends of each connection, and Netty's pool of buffers. */
-    private static final long MAX_GROWTH = 72 * MIB;
+    private static final long MAX_GROWTH = 60 * MIB;
 
     private static final String COOKIE = "Cookie: " + "c".repeat(8_000);
     private static final UserDirectory USERS = SampleUsers.directory(SampleUsers.ALL);
