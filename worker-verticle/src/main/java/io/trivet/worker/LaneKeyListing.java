@@ -6,9 +6,10 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -17,7 +18,6 @@ import io.trivet.core.data.Row;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
-import io.trivet.transport.message.RpcResponse.ListedKey;
 import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class LaneKeyListing {
                 .map(page -> new KeyPage(page.items(), page.hasMore(), skippedPartitions));
     }
 
-    private Future<PostgresStore.ListPage> list(
+    private Future<ListPage> list(
             PostgresStore store, Map<Integer, Leader> leaders, RpcRequest.ListKeys request, Bytes after) {
         // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after the
         // query may be there with a row that is never chosen.
@@ -102,7 +102,7 @@ final class LaneKeyListing {
         return leaders.stream().map(Leader::ballot).toList();
     }
 
-    private static Bytes lastKey(PostgresStore.ListPage stored) {
+    private static Bytes lastKey(ListPage stored) {
         return stored.items().get(stored.items().size() - 1).key();
     }
 
@@ -124,8 +124,8 @@ final class LaneKeyListing {
     }
 
     /** Reads the dirty and expired keys again. Fails if any read fails, because a listing must not have gaps. */
-    static Future<PostgresStore.ListPage> correct(
-            PostgresStore.ListPage stored,
+    static Future<ListPage> correct(
+            ListPage stored,
             NavigableSet<Bytes> dirty,
             long wallClockMillis,
             Function<Bytes, Future<Optional<ListedKey>>> reader) {
@@ -146,24 +146,21 @@ final class LaneKeyListing {
                 .map(read -> toPage(items, stored.hasMore()));
     }
 
-    private static PostgresStore.ListPage toPage(List<ListedKey> items, boolean hasMore) {
+    private static ListPage toPage(List<ListedKey> items, boolean hasMore) {
         items.sort(Comparator.comparing(ListedKey::key));
         int count = 0;
         for (long bytes = 0; count < items.size() && bytes < MAX_BYTES; count++) {
             ListedKey item = items.get(count);
             bytes += item.key().length() + (item.value().isPresent() ? item.size() : 0);
         }
-        return new PostgresStore.ListPage(items.subList(0, count), hasMore || count < items.size());
+        return new ListPage(items.subList(0, count), hasMore || count < items.size());
     }
 
     private Future<Optional<ListedKey>> read(Map<Integer, Leader> leaders, Bytes key, RpcRequest.ListKeys request) {
         return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
                 .execute(readRequest(key))
                 .compose(LaneKeyListing::rowOf)
-                .map(row -> row.map(Row::state)
-                        .flatMap(state -> state.content() instanceof KeyState.Content.Value value
-                                ? Optional.of(ListedKey.of(key, state, value, request.includeValues()))
-                                : Optional.empty()));
+                .map(found -> found.flatMap(row -> ListedKey.of(key, row, request.includeValues())));
     }
 
     private OperationRequest readRequest(Bytes key) {

@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import io.trivet.core.backup.LaneBackups;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -27,13 +28,15 @@ final class LaneRpcHandler implements RpcHandler {
     private final Lane lane;
     private final LaneKeyListing keyListing;
     private final ChangeFeed changeFeed;
+    private final LaneBackups backups;
     private final LargeValueSizes valueSizes = new LargeValueSizes();
     private final Map<UUID, DatabaseLineage> seenLineages = new HashMap<>();
 
-    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, ChangeFeed changeFeed) {
+    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, ChangeFeed changeFeed, LaneBackups backups) {
         this.lane = lane;
         this.keyListing = keyListing;
         this.changeFeed = changeFeed;
+        this.backups = backups;
     }
 
     @Override
@@ -54,6 +57,8 @@ final class LaneRpcHandler implements RpcHandler {
             return transferLeadership(transfer.partition(), transfer.targetWorker());
         } else if (request instanceof RpcRequest.PollChanges watch) {
             return changeFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
+        } else if (request instanceof RpcRequest.Backup backup) {
+            return backups.handle(backup.request()).map(RpcResponse.BackupPart::new);
         } else if (request instanceof RpcRequest.Ping) {
             return Future.succeededFuture(new RpcResponse.Ok());
         }

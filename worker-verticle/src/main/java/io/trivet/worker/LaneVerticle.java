@@ -1,6 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.backup.LaneBackups;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
 import io.trivet.membership.ClusterMembership;
@@ -63,7 +64,10 @@ final class LaneVerticle extends VerticleBase {
                 environment.directory(), scheduler, environment.tuning().responseTimeoutMillis());
         lane = new Lane(environment, replicaClient);
         handler = new LaneRpcHandler(
-                lane, new LaneKeyListing(lane, scheduler), environment.events().changeFeed());
+                lane,
+                new LaneKeyListing(lane, scheduler),
+                environment.events().changeFeed(),
+                new LaneBackups(scheduler, lane::replicas, LaneBackups.DEFAULT_NOTED_BYTES));
         environment.events().changeFeed().attach(lane::replicas);
         RpcEndpoint endpoint = membership.openEndpoint(
                 EventBusAddresses.laneEndpoint(index), context, scheduler, this::senderState, handler);

@@ -3,11 +3,11 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
-import io.trivet.transport.message.RpcResponse.ListedKey;
-import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.NavigableSet;
@@ -42,12 +42,11 @@ final class LaneKeyListingTest {
         return Stream.of(keys).map(Bytes::utf8).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static PostgresStore.ListPage page(boolean hasMore, ListedKey... items) {
-        return new PostgresStore.ListPage(List.of(items), hasMore);
+    private static ListPage page(boolean hasMore, ListedKey... items) {
+        return new ListPage(List.of(items), hasMore);
     }
 
-    private static PostgresStore.ListPage correct(
-            PostgresStore.ListPage stored, NavigableSet<Bytes> dirty, ListedKey... chosen) {
+    private static ListPage correct(ListPage stored, NavigableSet<Bytes> dirty, ListedKey... chosen) {
         return LaneKeyListing.correct(
                         stored,
                         dirty,
@@ -60,7 +59,7 @@ final class LaneKeyListingTest {
 
     @Test
     void trustsTheDatabaseOnlyForCleanKeys() {
-        PostgresStore.ListPage stored = page(false, item("b", "never chosen"), item("c", "old"), item("d", "clean"));
+        ListPage stored = page(false, item("b", "never chosen"), item("c", "old"), item("d", "clean"));
 
         assertEquals(
                 page(false, item("a", "unwritten"), item("c", "new"), item("d", "clean")),
@@ -69,7 +68,7 @@ final class LaneKeyListingTest {
 
     @Test
     void letsTheLeaderDecideAboutExpiredKeys() {
-        PostgresStore.ListPage stored = page(false, item("a", "v", NOW), item("b", "v", NOW));
+        ListPage stored = page(false, item("a", "v", NOW), item("b", "v", NOW));
 
         assertEquals(page(false, item("b", "renewed")), correct(stored, keys(), item("b", "renewed")));
     }

@@ -75,7 +75,7 @@ public final class GatewayLoop {
         this.node = node;
         this.gateway = createGateway(scheduler, endpoint);
         this.watchHub = new WatchHub(
-                new RpcChangeSource(endpoint, node.cluster, node.membership.directory()),
+                new RpcLeaderClient(endpoint, node.cluster, node.membership.directory()),
                 scheduler,
                 new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         this.backend = createBackend(scheduler, endpoint);
@@ -110,6 +110,7 @@ public final class GatewayLoop {
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
                 new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
+                new RpcLeaderClient(endpoint, node.cluster, directory),
                 node.telemetry,
                 scheduler::wallClockMillis);
     }

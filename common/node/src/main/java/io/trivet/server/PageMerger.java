@@ -1,9 +1,9 @@
 package io.trivet.server;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
-import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +19,7 @@ final class PageMerger {
     private static final int LARGE_PAGE_BYTES = 256 << 10;
 
     private final Query query;
-    private final List<RpcResponse.ListedKey> items = new ArrayList<>();
+    private final List<ListedKey> items = new ArrayList<>();
     private long bytes;
     private Optional<Bytes> lastCompleteKey = Optional.empty();
 
@@ -30,7 +30,7 @@ final class PageMerger {
     void add(KeyPage listed) {
         items.addAll(listed.items());
         // This sort merges the two sorted runs in one pass.
-        items.sort(Comparator.comparing(RpcResponse.ListedKey::key));
+        items.sort(Comparator.comparing(ListedKey::key));
         if (listed.hasMore() && !listed.items().isEmpty()) {
             Bytes last = listed.items().get(listed.items().size() - 1).key();
             lastCompleteKey = Optional.of(
@@ -64,7 +64,7 @@ final class PageMerger {
         return new KeyListing.Page(items.stream().map(PageMerger::item).toList(), lastCompleteKey.isPresent());
     }
 
-    private static KeyListing.Item item(RpcResponse.ListedKey item) {
+    private static KeyListing.Item item(ListedKey item) {
         return new KeyListing.Item(
                 item.key(),
                 item.etag(),

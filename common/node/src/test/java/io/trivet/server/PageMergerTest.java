@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Query;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,13 +26,9 @@ final class PageMergerTest {
         return new KeyPage(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
     }
 
-    private static RpcResponse.ListedKey item(String key) {
+    private static ListedKey item(String key) {
         Row row = MembershipSamples.row(1, "ten bytes.");
-        return RpcResponse.ListedKey.of(
-                Bytes.utf8(key),
-                row.state(),
-                (KeyState.Content.Value) row.state().content(),
-                true);
+        return ListedKey.of(Bytes.utf8(key), row, true).orElseThrow();
     }
 
     private static KeyListing.Page page(Query query, KeyPage... pages) {

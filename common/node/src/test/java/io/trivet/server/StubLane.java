@@ -1,7 +1,7 @@
 package io.trivet.server;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.RpcRequest;
@@ -45,13 +45,9 @@ final class StubLane implements RpcHandler {
         return Future.failedFuture("unexpected request");
     }
 
-    private List<RpcResponse.ListedKey> items() {
+    private List<ListedKey> items() {
         return stored.entrySet().stream()
-                .map(row -> RpcResponse.ListedKey.of(
-                        row.getKey(),
-                        row.getValue().state(),
-                        (KeyState.Content.Value) row.getValue().state().content(),
-                        false))
+                .flatMap(row -> ListedKey.of(row.getKey(), row.getValue(), false).stream())
                 .toList();
     }
 }

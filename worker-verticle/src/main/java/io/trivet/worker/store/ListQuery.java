@@ -1,7 +1,8 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
-import io.trivet.transport.message.RpcResponse;
+import io.trivet.core.data.ListedKey;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * Lists one page of keys across several partitions, in key order and optionally with values. It skips tombstones, purge
  * watermarks and expired keys.
  */
-final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.ListPage> {
+final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
     /** Sorts after every valid key. */
     private static final byte[] END = end();
 
@@ -33,14 +34,11 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
             long maxBytes,
             long expiryCutoff) {
 
-        boolean endedEarly(PostgresStore.ListPage page) {
+        boolean endedEarly(ListPage page) {
             return page.hasMore()
                     && page.items().size() < limit
                     && !(withValues
-                            && page.items().stream()
-                                            .mapToLong(RpcResponse.ListedKey::size)
-                                            .sum()
-                                    >= maxBytes);
+                            && page.items().stream().mapToLong(ListedKey::size).sum() >= maxBytes);
         }
 
         Request withoutPartitionLimit() {
@@ -108,24 +106,24 @@ final class ListQuery implements FencedQuery<ListQuery.Request, PostgresStore.Li
     }
 
     @Override
-    public List<PostgresStore.ListPage> results(List<Request> requests, RowSet<Row> found) {
+    public List<ListPage> results(List<Request> requests, RowSet<Row> found) {
         Request request = requests.get(0);
-        List<RpcResponse.ListedKey> items = new ArrayList<>(found.size());
+        List<ListedKey> items = new ArrayList<>(found.size());
         for (Row row : found) {
             if (row.getValue(0) == null) {
                 break;
             }
             boolean full = request.withValues && row.getLong("bytes_before") >= request.maxBytes;
             if (full || items.size() == request.limit || row.getLong("place") > request.partitionLimit) {
-                return List.of(new PostgresStore.ListPage(items, true));
+                return List.of(new ListPage(items, true));
             }
             items.add(item(row, request.withValues));
         }
-        return List.of(new PostgresStore.ListPage(items, false));
+        return List.of(new ListPage(items, false));
     }
 
-    private static RpcResponse.ListedKey item(Row row, boolean withValue) {
-        return new RpcResponse.ListedKey(
+    private static ListedKey item(Row row, boolean withValue) {
+        return new ListedKey(
                 RowColumns.bytes(row, 0),
                 RowColumns.stamp(row, 1),
                 row.getLong("version"),

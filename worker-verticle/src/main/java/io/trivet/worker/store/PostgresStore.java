@@ -8,7 +8,6 @@ import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.transport.message.EventBusAddresses;
-import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.util.ArrayList;
@@ -192,12 +191,7 @@ public final class PostgresStore implements ReplicaStorage {
         return unlessFailed(queries::checkFence);
     }
 
-    /**
-     * Lists keys in order across the partitions. Recently expired keys are included, because only the leader may decide
-     * that a key has expired.
-     *
-     * @param valueBytes the page ends once its values reach this size; 0 lists no values
-     */
+    @Override
     public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
         long past = context.scheduler().wallClockMillis() - MAX_CLOCK_SKEW_MILLIS;
         return list(partitions, prefix, after, limit, valueBytes, past);
@@ -269,17 +263,6 @@ public final class PostgresStore implements ReplicaStorage {
                 || !write.rows().isEmpty();
         if (write.removal().isPresent() && more) {
             throw new IllegalArgumentException("a removal cannot be combined with other changes");
-        }
-    }
-
-    /**
-     * One page of a listing.
-     *
-     * @param more whether more keys follow
-     */
-    public record ListPage(List<RpcResponse.ListedKey> items, boolean hasMore) {
-        public ListPage {
-            items = List.copyOf(items);
         }
     }
 

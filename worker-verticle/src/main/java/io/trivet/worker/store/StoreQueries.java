@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
@@ -50,7 +51,7 @@ final class StoreQueries {
     private final QueryQueue<Integer, List<Long>> digests;
     private final QueryQueue<RowSummaryQuery.Request, ReplicaResponse.KeyPage> pages;
     private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
-    private final QueryQueue<ListQuery.Request, PostgresStore.ListPage> lists;
+    private final QueryQueue<ListQuery.Request, ListPage> lists;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
     private final QueryQueue<Supplier<Future<Void>>, Integer> tasks;
 
@@ -151,7 +152,7 @@ final class StoreQueries {
     }
 
     /** Asks again in the rare case that the keys are spread so unevenly that the page has ended early. */
-    Future<PostgresStore.ListPage> list(ListQuery.Request request) {
+    Future<ListPage> list(ListQuery.Request request) {
         return lists.submit(request)
                 .compose(page -> request.endedEarly(page)
                         ? lists.submit(request.withoutPartitionLimit())

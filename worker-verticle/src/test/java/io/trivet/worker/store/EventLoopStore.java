@@ -48,11 +48,16 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
         return loop.onLoop(store::checkFence);
     }
 
-    Future<PostgresStore.ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
-        return loop.onLoop(() -> store.list(partitions, prefix, after, limit, 0));
+    Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
+        return list(partitions, prefix, after, limit, 0);
     }
 
-    Future<PostgresStore.ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {
+    @Override
+    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+        return loop.onLoop(() -> store.list(partitions, prefix, after, limit, valueBytes));
+    }
+
+    Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {
         return loop.onLoop(() -> store.listUnexpired(partitions, after, limit, values));
     }
 

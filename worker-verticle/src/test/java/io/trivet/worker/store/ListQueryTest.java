@@ -10,11 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
-import io.trivet.transport.message.RpcResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -38,11 +39,11 @@ class ListQueryTest {
         await(store.commit(write(partition, entries)));
     }
 
-    private PostgresStore.ListPage list(String prefix, String after, int limit) {
+    private ListPage list(String prefix, String after, int limit) {
         return await(store.list(ALL, Bytes.utf8(prefix), Bytes.utf8(after), limit));
     }
 
-    private static List<String> keys(PostgresStore.ListPage listed) {
+    private static List<String> keys(ListPage listed) {
         return listed.items().stream().map(item -> item.key().text()).toList();
     }
 
@@ -84,10 +85,8 @@ class ListQueryTest {
         assertEquals(3, list("a", "", 10).items().size());
         assertEquals(List.of("ab"), keys(list("a", "a", 1)));
         Bytes prefix = Bytes.of(new byte[] {'a', -1});
-        PostgresStore.ListPage high = await(store.list(ALL, prefix, Bytes.EMPTY, 10));
-        assertEquals(
-                List.of(highest),
-                high.items().stream().map(RpcResponse.ListedKey::key).toList());
+        ListPage high = await(store.list(ALL, prefix, Bytes.EMPTY, 10));
+        assertEquals(List.of(highest), high.items().stream().map(ListedKey::key).toList());
     }
 
     @Test
@@ -116,10 +115,10 @@ class ListQueryTest {
     @Test
     void returnsValuesOnlyOnRequest() {
         store(0, entry("a", 1, 1, "value"));
-        RpcResponse.ListedKey without = list("", "", 10).items().get(0);
+        ListedKey without = list("", "", 10).items().get(0);
         assertEquals(Optional.empty(), without.value());
         assertEquals(5, without.size());
-        PostgresStore.ListPage listed = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
+        ListPage listed = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
         assertEquals(Optional.of(Bytes.utf8("value")), listed.items().get(0).value());
         assertEquals(stamp(1, 1), without.etag());
         assertEquals(7, without.version());
@@ -132,10 +131,10 @@ class ListQueryTest {
         String half = "v".repeat(600_000);
         store(0, entry("a", 1, 1, half), entry("b", 1, 1, half));
         store(1, entry("c", 1, 1, half), entry("d", 1, 1, half));
-        PostgresStore.ListPage first = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
+        ListPage first = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
         assertEquals(List.of("a", "b"), keys(first));
         assertTrue(first.hasMore());
-        PostgresStore.ListPage rest = await(store.listUnexpired(ALL, Bytes.utf8("b"), 10, true));
+        ListPage rest = await(store.listUnexpired(ALL, Bytes.utf8("b"), 10, true));
         assertEquals(List.of("c", "d"), keys(rest));
         assertFalse(rest.hasMore());
         assertEquals(4, list("", "", 10).items().size());

@@ -75,7 +75,8 @@ class RowColumnsTest {
 
     @Test
     void aPurgeWatermark() {
-        PurgeWatermark watermark = new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP);
+        PurgeWatermark watermark =
+                new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP, 1L << 48);
         assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, watermark.toState(5)));
     }
 

@@ -109,6 +109,10 @@ public final class OperationCodec {
             out.writeBytes(put.value());
             out.writeString(put.mediaType());
             out.writeVarint(put.ttlMillis());
+            out.writeOptional(put.saved(), (to, saved) -> {
+                to.writeVarint(saved.version());
+                to.writeExpiry(saved.expiresAt());
+            });
         } else if (action instanceof Operation.Action.Delete) {
             out.writeByte(DELETE);
         } else if (action instanceof Operation.Action.Increment increment) {
@@ -123,7 +127,12 @@ public final class OperationCodec {
     private static Operation.Action readAction(ByteReader in) {
         return switch (in.readByte()) {
             case GET -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE));
-            case PUT -> new Operation.Action.Put(in.readBytes(), in.readString(), in.readVarint());
+            case PUT ->
+                new Operation.Action.Put(
+                        in.readBytes(),
+                        in.readString(),
+                        in.readVarint(),
+                        in.readOptional(from -> new Operation.Action.Saved(from.readVarint(), from.readExpiry())));
             case DELETE -> new Operation.Action.Delete();
             case INCREMENT -> new Operation.Action.Increment(in.readFixedLong());
             case TOUCH -> new Operation.Action.Touch(in.readVarint());

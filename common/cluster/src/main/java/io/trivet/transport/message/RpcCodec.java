@@ -4,17 +4,18 @@ import static io.trivet.core.data.ByteReader.malformed;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
-import io.trivet.transport.message.RpcResponse.ListedKey;
 import java.util.List;
 
 /**
  * Encodes every {@link RpcRequest} and {@link RpcResponse} as one byte for the type, followed by the fields. The larger
- * message families are delegated to {@link OperationCodec}, {@link ReplicaMessageCodec} and {@link WatchCodec}.
+ * message families are delegated to {@link OperationCodec}, {@link ReplicaMessageCodec}, {@link WatchCodec} and
+ * {@link BackupCodec}.
  */
 public final class RpcCodec {
     // Requests
@@ -31,6 +32,7 @@ public final class RpcCodec {
     private static final int RUN_COMMAND = 10;
     private static final int POLL_CHANGES = 11;
     private static final int DECLARE_LOST = 12;
+    private static final int BACKUP = 13;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -43,8 +45,9 @@ public final class RpcCodec {
     private static final int FAILED = 7;
     private static final int COMMAND_RESULT = 8;
     private static final int POLLED_CHANGES = 9;
+    private static final int BACKUP_PART = 10;
 
-    private static final int MIN_LISTED_KEY_BYTES = 16;
+    static final int MIN_LISTED_KEY_BYTES = 16;
     private static final List<Status> STATUSES =
             List.of(Status.DONE, Status.REFUSED, Status.NOT_STARTED, Status.UNKNOWN, Status.OUTDATED);
 
@@ -113,6 +116,9 @@ public final class RpcCodec {
         } else if (request instanceof RpcRequest.PollChanges watch) {
             out.writeByte(POLL_CHANGES);
             WatchCodec.writeRequest(out, watch.poll());
+        } else if (request instanceof RpcRequest.Backup backup) {
+            out.writeByte(BACKUP);
+            BackupCodec.writeRequest(out, backup.request());
         }
     }
 
@@ -138,6 +144,7 @@ public final class RpcCodec {
                 new RpcRequest.ListStoredKeys(in.readBytes(), in.readVarint(Integer.MAX_VALUE), in.readBoolean());
             case PING -> new RpcRequest.Ping();
             case POLL_CHANGES -> new RpcRequest.PollChanges(WatchCodec.readRequest(in));
+            case BACKUP -> new RpcRequest.Backup(BackupCodec.readRequest(in));
             case RUN_COMMAND -> new RpcRequest.RunCommand(readCommand(in));
             default -> throw malformed("unknown request type");
         };
@@ -173,6 +180,9 @@ public final class RpcCodec {
             out.writeByte(STATUSES.indexOf(result.status()));
             out.writeVarint(result.mapVersion());
             out.writeString(result.reason());
+        } else if (response instanceof RpcResponse.BackupPart part) {
+            out.writeByte(BACKUP_PART);
+            BackupCodec.writeResponse(out, part.response());
         } else if (response instanceof RpcResponse.PolledChanges polled) {
             out.writeByte(POLLED_CHANGES);
             WatchCodec.writeResponse(out, polled.changes());
@@ -199,13 +209,14 @@ public final class RpcCodec {
             case COMMAND_RESULT ->
                 new RpcResponse.CommandResult(
                         STATUSES.get(in.readByte(STATUSES.size() - 1)), in.readVarint(), in.readString());
+            case BACKUP_PART -> new RpcResponse.BackupPart(BackupCodec.readResponse(in));
             case POLLED_CHANGES -> new RpcResponse.PolledChanges(WatchCodec.readResponse(in));
             case FAILED -> new RpcResponse.Failed(in.readString());
             default -> throw malformed("unknown response type");
         };
     }
 
-    private static void writeListedKey(ByteWriter out, ListedKey item) {
+    static void writeListedKey(ByteWriter out, ListedKey item) {
         out.writeBytes(item.key());
         out.writeStamp(item.etag());
         out.writeVarint(item.version());
@@ -216,7 +227,7 @@ public final class RpcCodec {
         out.writeOptional(item.value(), ByteWriter::writeBytes);
     }
 
-    private static ListedKey readListedKey(ByteReader in) {
+    static ListedKey readListedKey(ByteReader in) {
         return new ListedKey(
                 in.readBytes(),
                 in.readStamp(),

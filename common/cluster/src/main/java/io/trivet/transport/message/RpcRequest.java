@@ -1,5 +1,6 @@
 package io.trivet.transport.message;
 
+import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -182,6 +183,20 @@ public sealed interface RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
             return response instanceof RpcResponse.PolledChanges;
+        }
+    }
+
+    /** A step of a backup or a restore, for the leader of one partition. */
+    record Backup(BackupRequest request) implements RpcRequest {
+        @Override
+        public boolean isAnsweredBy(RpcResponse response) {
+            return response instanceof RpcResponse.BackupPart;
+        }
+
+        /** Each step can be repeated, so a lane without memory for the response may reject it. */
+        @Override
+        public boolean isRead() {
+            return true;
         }
     }
 

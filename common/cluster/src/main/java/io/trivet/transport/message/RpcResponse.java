@@ -1,12 +1,11 @@
 package io.trivet.transport.message;
 
+import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import java.util.List;
@@ -54,36 +53,10 @@ public sealed interface RpcResponse {
 
     record PolledChanges(ChangeBatch changes) implements RpcResponse {}
 
+    record BackupPart(BackupResponse response) implements RpcResponse {}
+
     record StoredRow(Optional<Row> row) implements RpcResponse {}
 
     /** The receiver could not handle the request. The caller gets an {@code RpcException.RemoteFailure}. */
     record Failed(String reason) implements RpcResponse {}
-
-    /**
-     * One key of a listing. Deleted keys are not listed.
-     *
-     * @param size the size of the value in bytes
-     * @param value present only if the request included values
-     */
-    record ListedKey(
-            Bytes key,
-            RowStamp etag,
-            long version,
-            long expiresAt,
-            long writtenAt,
-            String contentType,
-            int size,
-            Optional<Bytes> value) {
-        public static ListedKey of(Bytes key, KeyState state, KeyState.Content.Value content, boolean withValue) {
-            return new ListedKey(
-                    key,
-                    state.etag(),
-                    state.version(),
-                    state.expiresAt(),
-                    state.writtenAt(),
-                    content.mediaType(),
-                    content.bytes().length(),
-                    withValue ? Optional.of(content.bytes()) : Optional.empty());
-        }
-    }
 }

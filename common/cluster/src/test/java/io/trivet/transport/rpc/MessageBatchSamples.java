@@ -1,6 +1,10 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupResponse;
+import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
@@ -18,6 +22,7 @@ import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -41,6 +46,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.GetStoredRow(partition(), bytes()),
                 () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
                 () -> new RpcRequest.PollChanges(poll()),
+                () -> new RpcRequest.Backup(backupRequest()),
                 RpcRequest.Ping::new,
                 () -> new RpcRequest.RunCommand(command()));
     }
@@ -57,7 +63,34 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.StoredRow(optional(this::row)),
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),
+                () -> new RpcResponse.BackupPart(backupResponse()),
                 () -> new RpcResponse.Failed(text()));
+    }
+
+    private BackupRequest backupRequest() {
+        List<BackupRequest.Step> steps = List.of(
+                new BackupRequest.Step.Start(Bytes.utf8(text())),
+                new BackupRequest.Step.Copy(Bytes.utf8(text()), random.nextInt(5_000)),
+                new BackupRequest.Step.TakeChanges(random.nextInt(1 << 20), random.nextBoolean(), random.nextInt(999)),
+                new BackupRequest.Step.Check(),
+                new BackupRequest.Step.End(),
+                new BackupRequest.Step.RaiseFencingFloor(random.nextLong(FencingFloor.LIMIT)));
+        return new BackupRequest(
+                random.nextInt(5_000),
+                new UUID(natural(), natural()),
+                natural(),
+                natural(),
+                natural(),
+                steps.get(random.nextInt(steps.size())));
+    }
+
+    private BackupResponse backupResponse() {
+        return new BackupResponse(
+                BackupResponse.Status.values()[random.nextInt(BackupResponse.Status.values().length)],
+                listOf(3, () -> ListedKey.of(Bytes.utf8(text()), row(), true)).stream()
+                        .flatMap(Optional::stream)
+                        .toList(),
+                listOf(3, () -> Bytes.utf8(text())));
     }
 
     private ChangePoll poll() {
@@ -110,9 +143,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 .toList();
     }
 
-    private RpcResponse.ListedKey listedKey() {
-        return new RpcResponse.ListedKey(
-                bytes(), stamp(), number(), number(), number(), text(), natural(), optional(this::bytes));
+    private ListedKey listedKey() {
+        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), optional(this::bytes));
     }
 
     public ClusterMap map() {

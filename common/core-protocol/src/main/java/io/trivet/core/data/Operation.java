@@ -1,5 +1,7 @@
 package io.trivet.core.data;
 
+import java.util.Optional;
+
 /**
  * One client operation on one key.
  *
@@ -47,7 +49,15 @@ public record Operation(
             }
         }
 
-        record Put(Bytes value, String mediaType, long ttlMillis) implements Operation.Action {}
+        /** @param saved present if the value comes from a backup; it replaces {@code ttlMillis} */
+        record Put(Bytes value, String mediaType, long ttlMillis, Optional<Saved> saved) implements Operation.Action {
+            public Put(Bytes value, String mediaType, long ttlMillis) {
+                this(value, mediaType, ttlMillis, Optional.empty());
+            }
+        }
+
+        /** The version and the expiry that a key had in a backup. */
+        record Saved(long version, long expiresAt) {}
 
         record Delete() implements Operation.Action {}
 

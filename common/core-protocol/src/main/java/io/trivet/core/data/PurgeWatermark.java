@@ -10,17 +10,20 @@ import java.util.Optional;
  * which clients cannot use.
  *
  * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
+ * @param fencingFloor every write gets a fencing number above it. A restore raises it. It is stored in the row's
+ *     version field.
  */
-public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp highestStamp) {
+public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp highestStamp, long fencingFloor) {
     public static final Bytes KEY = Bytes.EMPTY;
-    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, VectorClock.NONE, RowStamp.NONE);
+    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, VectorClock.NONE, RowStamp.NONE, 0);
     private static final KeyState.Content EMPTY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
 
     public static PurgeWatermark of(Optional<Row> row) {
         return row.map(r -> new PurgeWatermark(
                         r.state().recent().newestDroppedId(),
                         r.state().clock(),
-                        r.state().etag()))
+                        r.state().etag(),
+                        r.state().version() - 1))
                 .orElse(NONE);
     }
 
@@ -30,14 +33,19 @@ public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp h
         return new PurgeWatermark(
                 OperationId.max(newestId, state.recent().newestId()),
                 clock.merge(state.clock()),
-                RowStamp.max(tombstone.stamp(), highestStamp));
+                RowStamp.max(tombstone.stamp(), highestStamp),
+                fencingFloor);
+    }
+
+    public PurgeWatermark withFencingFloorAtLeast(long floor) {
+        return new PurgeWatermark(newestId, clock, highestStamp, Math.max(fencingFloor, floor));
     }
 
     public KeyState toState(long wallClockMillis) {
         return new KeyState(
                 EMPTY_VALUE,
                 highestStamp,
-                1,
+                fencingFloor + 1,
                 KeyState.NEVER,
                 wallClockMillis,
                 clock,

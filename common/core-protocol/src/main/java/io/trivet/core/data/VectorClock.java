@@ -22,6 +22,11 @@ public record VectorClock(Map<String, Long> counts) {
         return new VectorClock(Collections.unmodifiableMap(next));
     }
 
+    /** Raises the count of {@link #LOCAL} to the floor, unless it is that high already. */
+    public VectorClock atLeast(long floor) {
+        return floor == 0 || count(LOCAL) >= floor ? this : merge(new VectorClock(Map.of(LOCAL, floor)));
+    }
+
     /** Returns the higher count for each site. */
     public VectorClock merge(VectorClock other) {
         if (counts.isEmpty() || counts.equals(other.counts)) {

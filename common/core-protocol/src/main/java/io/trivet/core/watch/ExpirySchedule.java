@@ -95,7 +95,8 @@ final class ExpirySchedule {
         unloaded = PrefixSet.EMPTY;
         // Take these rows first. Otherwise a row that is stored during the query could be missed in both places.
         leader.cache().forEachUnstoredRow(this::add);
-        return replicas.earliestExpiries(partition, prefixes, capacity + 1)
+        return replicas.storage()
+                .earliestExpiries(partition, prefixes, capacity + 1)
                 .onSuccess(found -> {
                     found.forEach(this::add);
                     if (found.size() > capacity) {

@@ -11,7 +11,8 @@ class PurgeWatermarkTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
     private static final VectorClock CLOCK =
             VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
-    private static final PurgeWatermark WATERMARK = new PurgeWatermark(ID, CLOCK, new RowStamp(Ballot.of(1, 1, 1), 9));
+    private static final PurgeWatermark WATERMARK =
+            new PurgeWatermark(ID, CLOCK, new RowStamp(Ballot.of(1, 1, 1), 9), 77);
     private static final RowStamp STAMP = new RowStamp(Ballot.of(1, 2, 3), 4);
 
     private static Row tombstone(RecentOperations recent, VectorClock clock) {

@@ -37,6 +37,7 @@ final class AcceptRound {
     Future<Void> start(String reason) {
         leader.env().listener().onProposed(proposer.partition(), queue.key(), row, reason);
         leader.sentKeys().add(queue.key());
+        leader.observers().onSent(queue.key(), row);
         sendToMissing(
                 leader.settings().times().resendMillis(),
                 leader.nowMillis() + leader.settings().times().quorumTimeoutMillis());
@@ -92,6 +93,7 @@ final class AcceptRound {
         if (!isChosen() && proposer.isQuorum(stored)) {
             leader.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
             queue.chosenRow().learn(Optional.of(row), storedLocally);
+            leader.observers().onChosen(queue.key(), row);
             chosen.tryComplete();
         }
         if (stored.size() == proposer.replicas().size()) {

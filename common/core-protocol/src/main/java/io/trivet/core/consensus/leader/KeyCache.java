@@ -122,6 +122,16 @@ public final class KeyCache {
         return possiblyDirty.stream().map(KeyQueue::key).toList();
     }
 
+    /** While this is false, the local replica of a verified leader stores the key's chosen row. */
+    public boolean isKnown(Bytes key) {
+        return queues.containsKey(key) && queues.get(key).chosenRow().isKnown();
+    }
+
+    /** Returns the chosen row of a key that {@link #isKnown}, without waiting for the key's running write. */
+    public Optional<Row> knownRow(Bytes key) {
+        return queues.get(key).chosenRow().row();
+    }
+
     void onMarkedDirty(KeyQueue queue) {
         possiblyDirty.add(queue);
     }

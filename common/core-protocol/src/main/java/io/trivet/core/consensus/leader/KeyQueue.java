@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs the reads and writes of one key at its leader.
@@ -129,8 +130,12 @@ final class KeyQueue {
 
     private Future<Void> runBatch() {
         batchQueued = false;
+        if (!chosenRow.isKnown()) {
+            // A new leader loads both rows at the same time.
+            leader.watermark();
+        }
         return ensureKnown()
-                .compose(known -> watermark())
+                .compose(known -> leader.watermark())
                 .compose(this::applyBatch)
                 .onFailure(cause -> leader.resign("a write batch failed: " + cause.getMessage()));
     }
@@ -141,7 +146,8 @@ final class KeyQueue {
         if (!waiting.isEmpty()) {
             queueBatch();
         }
-        WriteBatchApplier batch = leader.intake().newBatch(chosenRow.step(), chosenRow.state(watermark));
+        WriteBatchApplier batch =
+                leader.intake().newBatch(chosenRow.step(), chosenRow.state(watermark), watermark.fencingFloor());
         batch.expireIfDue();
         for (Caller caller : inFlight) {
             if (!caller.isRead()) {
@@ -209,7 +215,14 @@ final class KeyQueue {
 
     /** Replicates a new row until it is chosen. Call this only from a task. */
     Future<Void> propose(Row next, String reason) {
-        return new AcceptRound(leader, this, next).start(reason);
+        Optional<Future<Void>> hold = leader.observers().holdOn(key);
+        if (hold.isEmpty()) {
+            return new AcceptRound(leader, this, next).start(reason);
+        }
+        return hold.get()
+                .compose(released -> ended
+                        ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED)
+                        : new AcceptRound(leader, this, next).start(reason));
     }
 
     /** Makes the local replica store exactly the chosen row. Call this only from a task. */
@@ -236,11 +249,16 @@ final class KeyQueue {
         });
     }
 
-    /** Only a key without a row needs the purge watermark (R1). */
-    private Future<PurgeWatermark> watermark() {
-        return chosenRow.row().isPresent() || key.equals(PurgeWatermark.KEY)
-                ? Future.succeededFuture(PurgeWatermark.NONE)
-                : leader.watermark();
+    /** Replaces the watermark, if this is its queue. */
+    Future<Void> raiseWatermark(UnaryOperator<PurgeWatermark> raise) {
+        return enqueue(() -> ensureKnown().compose(known -> {
+            PurgeWatermark present = PurgeWatermark.of(chosenRow.row());
+            PurgeWatermark raised = raise.apply(present);
+            RowStamp next = new RowStamp(leader.ballot(), chosenRow.step() + 1);
+            return raised.equals(present)
+                    ? Future.succeededFuture()
+                    : propose(new Row(next, raised.toState(leader.wallClockMillis())), "purge watermark");
+        }));
     }
 
     Bytes key() {

@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * One leadership of a partition, from its election to its end. It passes operations to the {@link KeyQueue}s and owns
@@ -34,6 +35,7 @@ public final class Leader {
     private final LeaderMaintenance maintenance = new LeaderMaintenance(this);
     private final Quiescence quiescence = new Quiescence(this);
     private final SentKeyFilter sentKeys = new SentKeyFilter();
+    private final WriteObservers observers = new WriteObservers();
     private final Promise<Void> elected = Promise.promise();
     private final Promise<Ballot> ended = Promise.promise();
     private Phase phase = Phase.PREPARING;
@@ -103,6 +105,11 @@ public final class Leader {
                 : queue.enqueue(queue::ensureKnown).map(known -> PurgeWatermark.of(chosen.row()));
     }
 
+    /** Succeeds once a watermark is chosen that the function leaves unchanged. */
+    public Future<Void> raiseWatermark(UnaryOperator<PurgeWatermark> raise) {
+        return cache.get(PurgeWatermark.KEY).raiseWatermark(raise);
+    }
+
     /** The watermark is exempt from a pause, because running tasks of other keys may need it to finish. */
     boolean mayStartTask(Bytes key) {
         return phase == Phase.LEADING || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY);
@@ -142,6 +149,7 @@ public final class Leader {
     /** Discards all knowledge of rows, because another leader may have changed them. */
     void invalidateCache() {
         verified = false;
+        observers.clear();
         readConfirmation.failAll();
         cache.clear(Rejected.NO_HINT);
     }
@@ -197,6 +205,7 @@ public final class Leader {
         phase = Phase.ENDED;
         leaderHint = to;
         proposer.end();
+        observers.clear();
         env().listener().onLeadershipEnded(partition, proposer.ballot(), reason);
         cache.clear(leaderHint);
         readConfirmation.failAll();
@@ -267,6 +276,10 @@ public final class Leader {
 
     public KeyCache cache() {
         return cache;
+    }
+
+    public WriteObservers observers() {
+        return observers;
     }
 
     OperationIntake intake() {

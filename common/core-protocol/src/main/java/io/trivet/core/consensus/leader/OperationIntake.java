@@ -109,8 +109,9 @@ final class OperationIntake {
         }
     }
 
-    WriteBatchApplier newBatch(long stepBefore, KeyState state) {
-        return new WriteBatchApplier(leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state);
+    WriteBatchApplier newBatch(long stepBefore, KeyState state, long fencingFloor) {
+        return new WriteBatchApplier(
+                leader.settings(), leader.wallClockMillis(), leader.ballot(), stepBefore, state, fencingFloor);
     }
 
     /** Whether the gateway has finished this operation. A full row drops such operations first. */

@@ -125,18 +125,7 @@ final class TombstonePurge {
 
     private Future<Void> raiseWatermark(Row tombstone) {
         // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
-        KeyQueue watermark = leader.cache().get(PurgeWatermark.KEY);
-        return watermark.enqueue(() -> watermark.ensureKnown().compose(known -> {
-            Optional<Row> before = watermark.chosenRow().row();
-            PurgeWatermark present = PurgeWatermark.of(before);
-            PurgeWatermark raised = present.covering(tombstone);
-            if (raised.equals(present)) {
-                return Future.succeededFuture();
-            }
-            long step = before.map(row -> row.stamp().step()).orElse(0L) + 1;
-            RowStamp next = new RowStamp(leader.proposer().ballot(), step);
-            return watermark.propose(new Row(next, raised.toState(leader.wallClockMillis())), "purge watermark");
-        }));
+        return leader.raiseWatermark(watermark -> watermark.covering(tombstone));
     }
 
     private Future<Void> purge() {

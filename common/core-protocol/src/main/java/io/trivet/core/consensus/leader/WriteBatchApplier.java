@@ -24,16 +24,23 @@ final class WriteBatchApplier {
     private final long wallClockMillis;
     private final Ballot ballot;
     private final long stepBefore;
+    private final long fencingFloor;
     private KeyState state;
     private int changes;
 
     WriteBatchApplier(
-            ConsensusSettings settings, long wallClockMillis, Ballot ballot, long stepBefore, KeyState state) {
+            ConsensusSettings settings,
+            long wallClockMillis,
+            Ballot ballot,
+            long stepBefore,
+            KeyState state,
+            long fencingFloor) {
         this.idempotency = new IdempotencyCheck(settings, wallClockMillis);
         this.wallClockMillis = wallClockMillis;
         this.ballot = ballot;
         this.stepBefore = stepBefore;
         this.state = state;
+        this.fencingFloor = fencingFloor;
     }
 
     /** Deletes an expired value. Call this before applying any operation. */
@@ -57,10 +64,14 @@ final class WriteBatchApplier {
     private OperationOutcome applyAction(Operation operation, boolean mayBeDuplicate, Operation.Action action) {
         if (action instanceof Operation.Action.Put put) {
             Kind kind = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
+            // The version of an existing key never falls. Otherwise an outdated condition could match it again.
+            long version = Math.max(
+                    state.version() + 1,
+                    put.saved().map(Operation.Action.Saved::version).orElse(0L));
             write(
                     new KeyState.Content.Value(put.value(), put.mediaType()),
-                    state.version() + 1,
-                    expiry(put.ttlMillis()));
+                    version,
+                    put.saved().map(Operation.Action.Saved::expiresAt).orElse(expiry(put.ttlMillis())));
             return record(operation, reply(kind, 0));
         }
         if (action instanceof Operation.Action.Increment increment) {
@@ -135,7 +146,7 @@ final class WriteBatchApplier {
 
     private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt) {
         changes++;
-        VectorClock clock = state.clock().tick(VectorClock.LOCAL);
+        VectorClock clock = state.clock().atLeast(fencingFloor).tick(VectorClock.LOCAL);
         state = new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, state.recent());
     }
 

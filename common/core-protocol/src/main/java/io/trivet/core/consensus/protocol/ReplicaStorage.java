@@ -2,6 +2,7 @@ package io.trivet.core.consensus.protocol;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.PartitionConfig;
@@ -37,6 +38,14 @@ public interface ReplicaStorage {
     /** Returns the values under these prefixes that expire first, earliest first. The prefixes must not overlap. */
     Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit);
 
+    /**
+     * Lists the keys with values in order across the partitions. Recently expired keys are included, because only the
+     * leader may decide that a key has expired.
+     *
+     * @param valueBytes the page ends once its values reach this size; 0 lists no values
+     */
+    Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes);
+
     /** Succeeds when a query that started after this call finds that this connection still holds the fence. */
     Future<Void> checkFence();
 
@@ -70,6 +79,13 @@ public interface ReplicaStorage {
 
         public static Write removal(int partition, Bytes key, RowStamp stamp) {
             return new Write(partition, Optional.empty(), false, List.of(), Optional.of(new Removal(key, stamp)));
+        }
+    }
+
+    /** One page of a listing. */
+    record ListPage(List<ListedKey> items, boolean hasMore) {
+        public ListPage {
+            items = List.copyOf(items);
         }
     }
 

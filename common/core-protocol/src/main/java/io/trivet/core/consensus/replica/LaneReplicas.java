@@ -12,7 +12,6 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
@@ -147,9 +146,9 @@ public final class LaneReplicas {
         return replica(partition).transferLeadership(to);
     }
 
-    /** See {@link ReplicaStorage#earliestExpiries}. The rows may not be chosen. */
-    public Future<List<ReplicaStorage.KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
-        return storage.earliestExpiries(partition, prefixes, limit);
+    /** Use this only for queries. The rows that they return may not be chosen. */
+    public ReplicaStorage storage() {
+        return storage;
     }
 
     public Optional<Leader> activeLeader(int partition) {

@@ -114,6 +114,11 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+        return reportFailure(storage.list(partitions, prefix, after, limit, valueBytes));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return reportFailure(storage.checkFence());
     }

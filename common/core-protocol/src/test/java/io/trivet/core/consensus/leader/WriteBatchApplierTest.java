@@ -18,6 +18,7 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,15 @@ class WriteBatchApplierTest {
         assertEquals(1, row.state().version());
         assertEquals(value("c"), row.state().content());
         assertEquals(WALL_CLOCK, row.state().writtenAt());
+    }
+
+    @Test
+    void aRestoreKeepsVersionAndExpiryButNeverLowersTheVersion() {
+        Operation.Action restore = new Operation.Action.Put(
+                Bytes.utf8("a"), "text/plain", 0, Optional.of(new Operation.Action.Saved(7, WALL_CLOCK + 5)));
+        assertEquals(reply(Kind.CREATED, 1, 7), key.apply(restore));
+        assertEquals(reply(Kind.REPLACED, 2, 8), key.apply(restore));
+        assertEquals(WALL_CLOCK + 5, key.row().state().expiresAt());
     }
 
     @Test

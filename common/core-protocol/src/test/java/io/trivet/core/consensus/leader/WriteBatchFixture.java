@@ -28,7 +28,7 @@ final class WriteBatchFixture {
     private WriteBatchApplier batch = begin();
 
     private WriteBatchApplier begin() {
-        return new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state);
+        return new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state, 0);
     }
 
     /** Makes the key absent, in a partition with this purge watermark. */

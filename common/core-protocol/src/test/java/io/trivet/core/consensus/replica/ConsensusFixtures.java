@@ -204,6 +204,11 @@ public final class ConsensusFixtures {
         }
 
         @Override
+        public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+            return later(storage.list(partitions, prefix, after, limit, valueBytes));
+        }
+
+        @Override
         public Future<Void> checkFence() {
             return later(storage.checkFence());
         }

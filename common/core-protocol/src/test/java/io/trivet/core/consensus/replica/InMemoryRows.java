@@ -6,8 +6,10 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +103,20 @@ public final class InMemoryRows {
                 .sorted(ReplicaStorage.KeyExpiry.EARLIEST_FIRST)
                 .limit(limit)
                 .toList();
+    }
+
+    public ReplicaStorage.ListPage list(List<Integer> numbers, Bytes prefix, Bytes after, int limit, long valueBytes) {
+        List<ListedKey> all = numbers.stream()
+                .flatMap(partition -> entries(partition).stream())
+                .filter(entry -> entry.key().startsWith(prefix) && entry.key().compareTo(after) > 0)
+                .sorted(Comparator.comparing(Row.Entry::key))
+                .flatMap(entry -> ListedKey.of(entry.key(), entry.row(), valueBytes > 0).stream())
+                .toList();
+        int count = 0;
+        for (long bytes = 0; count < Math.min(limit, all.size()) && (valueBytes == 0 || bytes < valueBytes); count++) {
+            bytes += all.get(count).size();
+        }
+        return new ReplicaStorage.ListPage(all.subList(0, count), count < all.size());
     }
 
     private Optional<InMemoryPartition> stored(int partition) {

@@ -48,6 +48,11 @@ public final class InMemoryStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+        return Future.succeededFuture(rows.list(partitions, prefix, after, limit, valueBytes));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return Future.succeededFuture();
     }

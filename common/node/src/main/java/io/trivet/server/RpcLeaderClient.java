@@ -1,5 +1,8 @@
 package io.trivet.server;
 
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupResponse;
+import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -12,13 +15,13 @@ import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** Polls the partition leaders for changes by RPC, on behalf of this node's watchers. */
-final class RpcChangeSource implements ChangeSource {
+/** Calls the partitions' leaders by RPC, on behalf of this node's watchers and backups. */
+final class RpcLeaderClient implements ChangeSource, BackupTransport {
     private final RpcEndpoint endpoint;
     private final ClusterInfo cluster;
     private final AddressLookup directory;
 
-    RpcChangeSource(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory) {
+    RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory) {
         this.endpoint = endpoint;
         this.cluster = cluster;
         this.directory = directory;
@@ -41,5 +44,14 @@ final class RpcChangeSource implements ChangeSource {
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long timeoutMillis) {
         return endpoint.send(address, new RpcRequest.PollChanges(poll), timeoutMillis)
                 .map(response -> ((RpcResponse.PolledChanges) response).changes());
+    }
+
+    @Override
+    public Future<BackupResponse> send(BackupRequest request, long timeoutMillis) {
+        return map().flatMap(known -> leaderAddress(request.partition()))
+                .map(address -> endpoint.send(address, new RpcRequest.Backup(request), timeoutMillis)
+                        .onFailure(cause -> endpoint.suspect(address))
+                        .map(response -> ((RpcResponse.BackupPart) response).response()))
+                .orElseGet(() -> Future.failedFuture("the leader's address is unknown"));
     }
 }

@@ -1,0 +1,26 @@
+package io.trivet.core.backup;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
+import java.util.List;
+
+/** A leader's response to a {@link BackupRequest}. Each listed key has its value. */
+public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> deleted) {
+    public enum Status {
+        DONE,
+        /** The leader has more rows or changes. */
+        MORE,
+        /** The worker is not a verified leader, or cannot take the request now. Repeat the request later. */
+        NOT_NOW,
+        /** The leader does not know all changes since the start, so the partition must be copied again. */
+        START_AGAIN
+    }
+
+    public static BackupResponse of(Status status) {
+        return new BackupResponse(status, List.of(), List.of());
+    }
+
+    boolean isServed() {
+        return status == Status.DONE || status == Status.MORE;
+    }
+}

@@ -1,0 +1,211 @@
+package io.trivet.core.backup;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupRequest.Step;
+import io.trivet.core.backup.BackupResponse.Status;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.leader.WriteObservers;
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A leader's part in one backup of one partition. It notes every key for which the gateway's copy may be wrong.
+ *
+ * <p>For all other keys, the database of a verified leader has the chosen row. So the pages need no further check.
+ */
+final class BackupSession implements WriteObservers.Observer {
+    private static final int MAX_PAGE_KEYS = 2_000;
+
+    private final Leader leader;
+    private final ReplicaStorage storage;
+    private final Scheduler scheduler;
+    private final BackupRequest start;
+    private final Bytes prefix;
+    private final NotedKeys noted;
+    private final Runnable onNoted;
+    private final Set<Bytes> running = new HashSet<>();
+    private Optional<Hold> hold = Optional.empty();
+    private long lastNumber;
+
+    /** @param idle completes when the writes from before the hold have finished */
+    private record Hold(Promise<Void> idle, Promise<Void> released) {}
+
+    BackupSession(
+            Leader leader,
+            ReplicaStorage storage,
+            Scheduler scheduler,
+            BackupRequest start,
+            NotedKeys noted,
+            Runnable onNoted) {
+        this.leader = leader;
+        this.storage = storage;
+        this.scheduler = scheduler;
+        this.start = start;
+        this.prefix = ((Step.Start) start.step()).prefix();
+        this.noted = noted;
+        this.onNoted = onNoted;
+        this.lastNumber = start.number();
+    }
+
+    void open() {
+        leader.observers().add(this);
+        // The database may lack the chosen rows of these keys (B3).
+        leader.cache().dirtyKeys().forEach(key -> note(key, 0));
+    }
+
+    void close() {
+        leader.observers().remove(this);
+        noted.clear();
+        release();
+    }
+
+    /** False once a change may have gone unnoted. */
+    boolean isOpen() {
+        return leader.observers().contains(this);
+    }
+
+    int notedKeys() {
+        return noted.size();
+    }
+
+    long startedBy() {
+        return start.number();
+    }
+
+    /** The gateway has given up on a request if it has sent a later one. */
+    boolean isOutdated(BackupRequest request) {
+        return request.number() <= lastNumber;
+    }
+
+    Future<BackupResponse> handle(BackupRequest request) {
+        lastNumber = request.number();
+        noted.onReceived(request.received());
+        if (request.step() instanceof Step.Copy copy) {
+            int limit = Math.max(1, Math.min(copy.limit(), MAX_PAGE_KEYS));
+            return storage.list(List.of(start.partition()), prefix, copy.after(), limit, BackupSettings.PAGE_BYTES)
+                    .map(page -> new BackupResponse(status(page.hasMore()), page.items(), List.of()));
+        }
+        if (request.step() instanceof Step.TakeChanges take) {
+            Future<Void> idle = take.holdMillis() > 0 ? hold(take.holdMillis()) : Future.succeededFuture();
+            return idle.compose(done -> lastNumber == request.number()
+                    ? takeChanges(take, request.number())
+                    : Future.succeededFuture(BackupResponse.of(Status.NOT_NOW)));
+        }
+        return check();
+    }
+
+    /** The confirmation proves that no other leader had chosen anything when the request arrived (B1). */
+    private Future<BackupResponse> check() {
+        boolean changed = !noted.isEmpty();
+        release();
+        Future<Void> confirmed = changed ? Future.succeededFuture() : leader.confirmLeadership();
+        return confirmed.map(done -> BackupResponse.of(isOpen() ? status(changed) : Status.START_AGAIN));
+    }
+
+    /** Does not use the keys' queues, because held writes block them. */
+    private Future<BackupResponse> takeChanges(Step.TakeChanges take, long number) {
+        List<Bytes> keys = noted.take(Math.min(take.maxBytes(), BackupSettings.PAGE_BYTES), take.atLeastOne(), number);
+        BackupResponse changes = new BackupResponse(status(!noted.isEmpty()), new ArrayList<>(), new ArrayList<>());
+        List<Bytes> uncached = new ArrayList<>();
+        for (Bytes key : keys) {
+            if (leader.cache().isKnown(key)) {
+                add(changes, key, leader.cache().knownRow(key));
+            } else {
+                uncached.add(key);
+            }
+        }
+        if (uncached.isEmpty()) {
+            return Future.succeededFuture(changes);
+        }
+        // A write that overtakes this query notes its key again.
+        return storage.read(start.partition(), uncached).map(rows -> {
+            for (int i = 0; i < rows.size(); i++) {
+                add(changes, uncached.get(i), rows.get(i));
+            }
+            return changes;
+        });
+    }
+
+    private static void add(BackupResponse changes, Bytes key, Optional<Row> chosen) {
+        chosen.flatMap(row -> ListedKey.of(key, row, true))
+                .ifPresentOrElse(changes.values()::add, () -> changes.deleted().add(key));
+    }
+
+    private static Status status(boolean more) {
+        return more ? Status.MORE : Status.DONE;
+    }
+
+    /** The hold only makes it likely that the check finds no change. Safety does not depend on it. */
+    private Future<Void> hold(int millis) {
+        release();
+        Hold begun = new Hold(Promise.promise(), Promise.promise());
+        hold = Optional.of(begun);
+        scheduler.schedule(Math.min(millis, BackupSettings.MAX_HOLD_MILLIS), () -> {
+            if (hold.filter(current -> current == begun).isPresent()) {
+                release();
+            }
+        });
+        return running.isEmpty() ? Future.succeededFuture() : begun.idle.future();
+    }
+
+    private void release() {
+        Optional<Hold> ended = hold;
+        hold = Optional.empty();
+        ended.ifPresent(last -> {
+            last.idle.tryComplete();
+            last.released.complete();
+        });
+    }
+
+    @Override
+    public Optional<Future<Void>> holdOn(Bytes key) {
+        return hold.filter(current -> covers(key)).map(current -> current.released.future());
+    }
+
+    /** A page may contain this row although it is never chosen (B2). */
+    @Override
+    public void onSent(Bytes key, Row row) {
+        if (covers(key)) {
+            running.add(key);
+        }
+        note(key, row.state().content().length());
+    }
+
+    @Override
+    public void onChosen(Bytes key, Row chosen) {
+        note(key, chosen.state().content().length());
+        if (running.remove(key) && running.isEmpty()) {
+            hold.ifPresent(current -> current.idle.tryComplete());
+        }
+    }
+
+    private void note(Bytes key, int valueBytes) {
+        if (covers(key) && isOpen()) {
+            noted.add(key, Math.max(valueBytes, knownValueBytes(key)));
+            onNoted.run();
+        }
+    }
+
+    private int knownValueBytes(Bytes key) {
+        return leader.cache().isKnown(key)
+                ? leader.cache()
+                        .knownRow(key)
+                        .map(row -> row.state().content().length())
+                        .orElse(0)
+                : 0;
+    }
+
+    private boolean covers(Bytes key) {
+        return key.startsWith(prefix) && !key.equals(PurgeWatermark.KEY);
+    }
+}
