@@ -161,7 +161,11 @@ final class UsersCommand {
         @Parameters(paramLabel = "NAME")
         private String name;
 
-        @Option(names = "--role", paramLabel = "ROLE", required = true, description = "client, viewer or operator.")
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                required = true,
+                description = "client, viewer, backup or operator.")
         private String role;
 
         @Option(names = "--read", paramLabel = "PREFIX", description = "Allows reading these keys; '' means all.")

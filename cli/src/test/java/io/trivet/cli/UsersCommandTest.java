@@ -102,7 +102,7 @@ final class UsersCommandTest {
     @CsvSource({
         "add shop --role operator, 1, already exists",
         "add a --role admin, 2, the role must be",
-        "add a --role viewer --write a, 2, a viewer cannot write",
+        "add a --role viewer --write a, 2, the role viewer cannot write",
         "add a --role client --read a/*, 2, no wildcards",
         "add a --role client --common-name shop, 2, only once",
         "add (token) --role client, 2, a name must",

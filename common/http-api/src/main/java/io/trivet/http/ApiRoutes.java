@@ -11,6 +11,7 @@ import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.endpoint.AdminEndpoints;
+import io.trivet.http.endpoint.BackupEndpoints;
 import io.trivet.http.endpoint.BatchEndpoint;
 import io.trivet.http.endpoint.ClusterEndpoints;
 import io.trivet.http.endpoint.JsonApiKeyEndpoints;
@@ -52,6 +53,7 @@ final class ApiRoutes {
     private final HttpApiSettings settings;
     private final RebalanceEstimator rebalance;
     private final MemoryBudget memory;
+    private final BackupEndpoints backups;
     private final KeyValueService service;
     private final AcksAllWaiter replication;
     private final JsonParserThread parser;
@@ -63,17 +65,16 @@ final class ApiRoutes {
             Scheduler scheduler,
             Backend backend,
             WatchService watchService,
-            HttpApiSettings settings,
-            RebalanceEstimator rebalance,
-            MemoryBudget memory) {
+            HttpResources shared) {
         this.router = router;
         this.vertx = vertx;
         this.scheduler = scheduler;
         this.backend = backend;
         this.watchService = watchService;
-        this.settings = settings;
-        this.rebalance = rebalance;
-        this.memory = memory;
+        this.settings = shared.settings;
+        this.rebalance = shared.rebalance;
+        this.memory = shared.shareOfClientMemory();
+        this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
         this.service = new KeyValueService(backend, settings);
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
@@ -85,6 +86,7 @@ final class ApiRoutes {
         addTextApi();
         addClusterStatus();
         addAdminCommands();
+        addBackups();
         addProbes(openApi);
     }
 
@@ -158,6 +160,13 @@ final class ApiRoutes {
         admin(POST, "/rebalance", NO_BODY, commands::rebalance, "timeout");
         admin(POST, "/v1/leave", NO_BODY, commands::leave, "timeout");
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()), "timeout");
+    }
+
+    private void addBackups() {
+        router.add(Route.of(GET, "/v1/backup", Kind.ADMIN, Privilege.BACKUP, backups::backUp)
+                .withParameters("prefix"));
+        router.add(Route.of(POST, "/v1/backup/done", Kind.ADMIN, Privilege.BACKUP, backups::reportDone));
+        admin(POST, "/v1/restore", NO_BODY, backups::prepareRestore, "timeout");
     }
 
     private void addProbes(byte[] openApi) {

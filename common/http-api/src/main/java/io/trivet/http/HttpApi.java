@@ -53,16 +53,7 @@ public final class HttpApi {
                 LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
         this.dispatcher = shared.newDispatcher(vertx, queue, backend);
         this.routes = new ApiRouter(dispatcher);
-        new ApiRoutes(
-                        routes,
-                        vertx,
-                        scheduler,
-                        queued,
-                        watchService,
-                        settings,
-                        shared.rebalance,
-                        shared.shareOfClientMemory())
-                .addAll(shared.openApi);
+        new ApiRoutes(routes, vertx, scheduler, queued, watchService, shared).addAll(shared.openApi);
     }
 
     private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {

@@ -7,6 +7,7 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.connection.ClientConnections;
+import io.trivet.http.endpoint.BackupEndpoints;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
@@ -41,6 +42,7 @@ public final class HttpResources {
     final byte[] openApi = readOpenApi();
     final RebalanceEstimator rebalance = new RebalanceEstimator(System::nanoTime);
 
+    final BackupEndpoints.NodeState backups = new BackupEndpoints.NodeState();
     private final MemoryBudget clients;
     private final List<HttpDispatcher> dispatchers = new CopyOnWriteArrayList<>();
     private final List<RequestQueue> queues = new CopyOnWriteArrayList<>();
@@ -92,6 +94,7 @@ public final class HttpResources {
                 connections.budget()::closed);
         telemetry.counter("http.refused", "Requests rejected because this node was overloaded", requestMemory::refused);
         telemetry.counter("http.fast", "Plain requests for keys that took the fast path", this::fastRequests);
+        backups.registerMetrics(telemetry);
     }
 
     private long fastRequests() {

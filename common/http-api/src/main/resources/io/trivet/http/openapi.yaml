@@ -36,6 +36,8 @@ tags:
     description: The state of the cluster, as this node sees it
   - name: admin
     description: Admin commands
+  - name: backups
+    description: The requests of `trivet backup` and `trivet restore`
   - name: node
     description: The health and metrics of this node
 paths:
@@ -654,7 +656,7 @@ paths:
                 required: [name, role, read, write, authenticated_by]
                 properties:
                   name: { type: string }
-                  role: { type: string, enum: [client, viewer, operator] }
+                  role: { type: string, enum: [client, viewer, backup, operator] }
                   read: { type: array, items: { type: string } }
                   write: { type: array, items: { type: string } }
                   authenticated_by: { type: string }
@@ -881,6 +883,59 @@ paths:
         - $ref: '#/components/parameters/Timeout'
       responses:
         '202': { $ref: '#/components/responses/Accepted' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+  /v1/backup:
+    get:
+      tags: [backups]
+      operationId: backUp
+      summary: Stream one moment of the keys
+      description: |
+        The stream repeats keys that change meanwhile. `trivet backup` turns it into a backup file. Its bytes are
+        described in docs/internals/backups.md. You need the role `backup` or `operator`, and may read the prefix.
+      parameters:
+        - name: prefix
+          in: query
+          description: Only keys with this prefix
+          schema: { type: string }
+      responses:
+        '200':
+          description: The stream. Its last frame says whether the backup is complete.
+          content:
+            application/vnd.trivet.backup-stream: {}
+        '400': { $ref: '#/components/responses/Malformed' }
+        '503': { $ref: '#/components/responses/NotDone' }
+  /v1/backup/done:
+    post:
+      tags: [backups]
+      operationId: reportBackup
+      summary: Report that a backup of all keys is stored
+      description: Sets this node's metric `trivet_backup_last_success_timestamp_seconds`.
+      responses:
+        '204': { description: The metric is set }
+  /v1/restore:
+    post:
+      tags: [backups]
+      operationId: prepareRestore
+      summary: Raise all fencing numbers before a restore
+      description: |
+        Afterwards, every write gets a fencing number above those of all earlier clusters. No key changes. Then write
+        the keys with the batch operation `restore`. You can safely repeat this request.
+      parameters:
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: Every partition has stored the floor
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [fencing_floor, time]
+                properties:
+                  fencing_floor: { type: integer, format: int64, description: Later writes get higher numbers }
+                  time: { type: string, format: date-time, description: "This node's clock, which decides the floor" }
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
@@ -1686,13 +1741,21 @@ components:
       required: [op, key]
       additionalProperties: false
       properties:
-        op: { enum: [get, put, delete] }
+        op:
+          enum: [get, put, delete, restore]
+          description: A restore is a put of a value from a backup. It takes `version` and `expires_at` instead of `ttl`.
         key: { type: string, minLength: 1 }
         value: { $ref: '#/components/schemas/Value' }
         type:
           type: string
           description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
         ttl: { type: string, description: The time to live of a put }
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version after a restore. If the key has reached this version, it gets its next version.
+        expires_at: { type: string, format: date-time, description: When a restored key expires }
         if_match: { type: string, description: The If-Match header of a put or delete }
         if_none_match: { type: string, description: The If-None-Match header of a put or delete }
         idempotency_key: { type: string, format: uuid, description: The Idempotency-Key header of a put or delete }

@@ -56,6 +56,30 @@ class BatchEndpointTest {
     }
 
     @Test
+    void aRestoreStoresTheExactExpiry() {
+        String restore = "{'op':'restore','key':'a','value':{'text':'1'},'version':3,"
+                + "'expires_at':'2999-01-01T00:00:00.123Z'}";
+        List<JsonObject> results = batch(restore.replace('\'', '"'), "{\"op\":\"get\",\"key\":\"a\"}");
+        assertEquals("2999-01-01T00:00:00.123Z", results.get(1).getString("expires_at"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'op':'restore'",
+                "'op':'restore','version':0",
+                "'op':'restore','version':9007199254740992",
+                "'op':'restore','version':1,'ttl':'1h'",
+                "'op':'restore','version':1,'expires_at':'tomorrow'",
+                "'op':'restore','version':1,'expires_at':'+999999999-01-01T00:00:00Z'",
+                "'op':'put','version':1"
+            })
+    void rejectsAMalformedRestore(String fields) {
+        send("/v1/batch", ("{'key':'a','value':{'text':'1'}," + fields + "}").replace('\'', '"'))
+                .is(400);
+    }
+
+    @Test
     void returnsOneResultPerOperation() {
         SERVER.put("/v1/kv/b", "2", "Content-Type: text/plain").is(201);
         List<JsonObject> results = batch(

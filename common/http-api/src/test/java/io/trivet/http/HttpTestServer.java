@@ -4,6 +4,8 @@ import static io.trivet.fixture.Waits.await;
 
 import io.netty.channel.ChannelOption;
 import io.trivet.auth.Authenticator;
+import io.trivet.core.backup.BackupResponse;
+import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.watch.WatchHub;
@@ -41,6 +43,10 @@ final class HttpTestServer implements AutoCloseable {
 
     /** The size of the kernel's buffer for each new connection. */
     volatile OptionalInt sendBufferBytes = OptionalInt.empty();
+
+    /** By default, the leaders have no keys. */
+    volatile BackupTransport backups =
+            (request, timeout) -> Future.succeededFuture(BackupResponse.of(BackupResponse.Status.DONE));
 
     private final int port;
     private final Promise<Context> context = Promise.promise();
@@ -100,7 +106,15 @@ final class HttpTestServer implements AutoCloseable {
                 new Random(1)::nextLong,
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
-        Backend all = new Backend(gateway::submit, backend, backend, cluster, cluster, backend, workers::wallClock);
+        Backend all = new Backend(
+                gateway::submit,
+                backend,
+                backend,
+                cluster,
+                cluster,
+                (request, timeout) -> backups.send(request, timeout),
+                backend,
+                workers::wallClock);
         hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),

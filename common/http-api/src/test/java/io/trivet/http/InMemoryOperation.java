@@ -58,7 +58,10 @@ final class InMemoryOperation {
         Kind stored = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
         if (action instanceof Action.Put put) {
             long expiry = put.ttlMillis() == Action.NO_TTL ? KeyState.NEVER : wallClock + put.ttlMillis();
-            change(new KeyState.Content.Value(put.value(), put.mediaType()), true, expiry);
+            change(
+                    new KeyState.Content.Value(put.value(), put.mediaType()),
+                    true,
+                    put.saved().map(Action.Saved::expiresAt).orElse(expiry));
             return reply(stored, 0);
         }
         if (action instanceof Action.Increment increment) {

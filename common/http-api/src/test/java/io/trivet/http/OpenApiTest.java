@@ -108,7 +108,7 @@ class OpenApiTest {
     void writesTellTheThreeOutcomesApart() {
         eachOperation(operation -> {
             Route route = route(operation);
-            boolean write = route.kind() == Route.Kind.ADMIN
+            boolean write = route.privilege() == Privilege.ADMIN
                     || operation.node().path("parameters").toString().contains("IdempotencyKey");
             JsonNode responses = operation.node().get("responses");
             assertEquals(write, responses.has("504"), operation.name());

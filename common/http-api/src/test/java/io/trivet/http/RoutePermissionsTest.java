@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls every route as every kind of user, with a key inside and a key outside the user's prefixes. */
 final class RoutePermissionsTest {
-    private static final String EVERYONE = "client reader writer viewer auditor limited operator";
+    private static final String EVERYONE = "client reader writer viewer auditor limited operator backup";
     private static final String VALUE = "7070707070";
     private static final UserDirectory USERS = SampleUsers.directory(SampleUsers.ALL);
     private static final HttpTestServer SERVER = new HttpTestServer(
@@ -49,6 +49,7 @@ final class RoutePermissionsTest {
             READ POST /v1/batch {"operations":[{"op":"get","key":"{key}"}]}
             WRITE POST /v1/batch {"operations":[{"op":"put","key":"{key}","value":{"text":"new"}}]}
             WRITE POST /v1/batch {"operations":[{"op":"delete","key":"own-a"},{"op":"delete","key":"{key}"}]}
+            WRITE POST /v1/batch {"operations":[{"op":"restore","key":"{key}","value":{"text":"new"},"version":3}]}
             READ GET /v1/watch?prefix={key}
             READ_ALL GET /v1/watch
             READ GET /kv/{key}
@@ -81,6 +82,10 @@ final class RoutePermissionsTest {
             ADMIN POST /v1/workers/{id}/drain
             ADMIN POST /v1/workers/{id}/undrain
             ADMIN DELETE /v1/workers/{id}
+            BACKUP GET /v1/backup?prefix={key}
+            BACKUP_ALL GET /v1/backup
+            BACKUP_ALL POST /v1/backup/done
+            ADMIN POST /v1/restore
             ADMIN POST /v1/rebalance
             ADMIN POST /rebalance
             ADMIN POST /v1/recover {"lost":["w4"]}
@@ -97,8 +102,10 @@ final class RoutePermissionsTest {
         ANY_USER(EVERYONE, EVERYONE),
         MONITOR("viewer auditor limited operator", "viewer auditor limited operator"),
         ADMIN("limited operator", "limited operator"),
-        READ("client reader viewer auditor limited operator", "auditor operator"),
-        READ_ALL("auditor operator", "auditor operator"),
+        READ("client reader viewer auditor limited operator backup", "auditor operator backup"),
+        READ_ALL("auditor operator backup", "auditor operator backup"),
+        BACKUP("limited operator backup", "operator backup"),
+        BACKUP_ALL("operator backup", "operator backup"),
         WRITE("client writer limited operator", "operator"),
         READ_WRITE("client limited operator", "operator");
 
@@ -115,7 +122,9 @@ final class RoutePermissionsTest {
             byte[] content = body.replace("{key}", key).getBytes(StandardCharsets.UTF_8);
             try (RawHttpClient client = SERVER.connect()) {
                 client.send(HttpTestServer.request(method, path, content, headers));
-                return method.equals("HEAD") || path.startsWith("/v1/watch") ? client.readHead() : client.read();
+                return method.equals("HEAD") || path.matches("/v1/(watch|backup)([?].*)?")
+                        ? client.readHead()
+                        : client.read();
             }
         }
     }

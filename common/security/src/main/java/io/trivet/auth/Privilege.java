@@ -10,6 +10,8 @@ public enum Privilege {
     KEYS,
     /** Reads the status, the metrics and the console. */
     MONITOR,
+    /** Takes backups. The user's prefixes then decide about the keys. */
+    BACKUP,
     /** Gives admin commands. */
     ADMIN
 }

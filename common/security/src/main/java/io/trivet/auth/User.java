@@ -12,20 +12,20 @@ public record User(String name, UserRole role, KeyPrefixes read, KeyPrefixes wri
     public static final User OF_TOKEN = new User("(token)", UserRole.OPERATOR, KeyPrefixes.ALL, KeyPrefixes.ALL);
 
     public User {
-        if (role == UserRole.VIEWER && !write.equals(KeyPrefixes.NONE)) {
+        if ((role == UserRole.VIEWER || role == UserRole.BACKUP) && !write.equals(KeyPrefixes.NONE)) {
             throw new IllegalArgumentException(
-                    "a viewer cannot write; remove the write prefixes or choose another role");
+                    "the role " + role.text() + " cannot write; remove the write prefixes or choose another role");
         }
     }
 
-    /** An omitted list grants nothing. Only an operator without either list gets all keys. */
+    /** An omitted list grants nothing. But an operator without either list gets all keys, and backups read all. */
     public static User of(String name, UserRole role, Optional<List<String>> read, Optional<List<String>> write) {
         boolean unrestricted = role == UserRole.OPERATOR && read.isEmpty() && write.isEmpty();
         KeyPrefixes omitted = unrestricted ? KeyPrefixes.ALL : KeyPrefixes.NONE;
         return new User(
                 name,
                 role,
-                read.map(KeyPrefixes::of).orElse(omitted),
+                read.map(KeyPrefixes::of).orElse(role == UserRole.BACKUP ? KeyPrefixes.ALL : omitted),
                 write.map(KeyPrefixes::of).orElse(omitted));
     }
 }

@@ -7,19 +7,21 @@ import java.util.stream.Stream;
 public enum UserRole {
     CLIENT,
     VIEWER,
+    BACKUP,
     OPERATOR;
 
     public static UserRole parse(String text) {
         return Stream.of(values())
                 .filter(role -> role.text().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the role must be client, viewer or operator"));
+                .orElseThrow(() -> new IllegalArgumentException("the role must be client, viewer, backup or operator"));
     }
 
     public boolean has(Privilege privilege) {
         return switch (privilege) {
             case NONE, ROUTING, KEYS -> true;
-            case MONITOR -> this != CLIENT;
+            case MONITOR -> this == VIEWER || this == OPERATOR;
+            case BACKUP -> this == BACKUP || this == OPERATOR;
             case ADMIN -> this == OPERATOR;
         };
     }

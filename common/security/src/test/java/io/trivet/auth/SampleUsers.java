@@ -18,7 +18,8 @@ public final class SampleUsers {
     public static final User AUDITOR = user("auditor", UserRole.VIEWER, List.of(""), List.of());
     public static final User LIMITED = user("limited", UserRole.OPERATOR, List.of("own-"), List.of("own-"));
     public static final User OPERATOR = User.of("operator", UserRole.OPERATOR, Optional.empty(), Optional.empty());
-    public static final List<User> ALL = List.of(CLIENT, READER, WRITER, VIEWER, AUDITOR, LIMITED, OPERATOR);
+    public static final User BACKUP = User.of("backup", UserRole.BACKUP, Optional.empty(), Optional.empty());
+    public static final List<User> ALL = List.of(CLIENT, READER, WRITER, VIEWER, AUDITOR, LIMITED, OPERATOR, BACKUP);
 
     private SampleUsers() {}
 

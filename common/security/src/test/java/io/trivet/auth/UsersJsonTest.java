@@ -44,7 +44,7 @@ final class UsersJsonTest {
             'role':'client','read':[null]                  | a prefix must be a string
             'role':'client','role':'operator'              | repeated field at line 1
             'read':[]                                      | 'role' is required
-            'role':'viewer','write':['a']                  | a viewer cannot write
+            'role':'viewer','write':['a']                  | the role viewer cannot write
             'role':'client','tokens':[TOKEN,TOKEN]         | the token ba7816bf must appear only once
             'role':'client'},{'name':'a','role':'viewer'   | the user 'a' must appear only once
             'role':'client','tokens':[{'sha256':'s3cret'}] | 64 hexadecimal digits

@@ -1,5 +1,6 @@
 package io.trivet.http.backend;
 
+import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.vertx.core.Future;
@@ -18,10 +19,11 @@ public record Backend(
 
         ClusterInfo cluster,
         AdminClient admin,
+        BackupTransport backups,
         TelemetrySource telemetry,
         LongSupplier wallClock) {
     public Backend with(Operations other) {
-        return new Backend(other, listing, storage, cluster, admin, telemetry, wallClock);
+        return new Backend(other, listing, storage, cluster, admin, backups, telemetry, wallClock);
     }
 
     /** Runs client operations, usually through the gateway. */

@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -11,6 +12,8 @@ import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.RequestFieldParser;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -22,7 +25,13 @@ import java.util.Optional;
  */
 final class BatchParser {
     private static final int MAX_OPERATIONS = 1_000;
-    private static final String FIELDS = "op, key, value, type, ttl, if_match, if_none_match and idempotency_key";
+
+    /** Leaves room for further writes below 2^53, which JavaScript can still count. */
+    private static final long MAX_VERSION = 1L << 52;
+
+    private static final Instant LAST_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
+    private static final String FIELDS =
+            "op, key, value, type, ttl, version, expires_at, if_match, if_none_match and idempotency_key";
 
     private final JsonReader input;
     private final int maxValueBytes;
@@ -31,6 +40,8 @@ final class BatchParser {
     private Optional<Bytes> value = Optional.empty();
     private Optional<String> type = Optional.empty();
     private Optional<Long> ttl = Optional.empty();
+    private Optional<Long> version = Optional.empty();
+    private Optional<Long> expiresAt = Optional.empty();
     private Optional<String> ifMatch = Optional.empty();
     private Optional<String> ifNoneMatch = Optional.empty();
     private Optional<OperationId> id = Optional.empty();
@@ -82,6 +93,8 @@ final class BatchParser {
             case "value" -> input.object("'value'", this::readValue);
             case "type" -> type = Optional.of(RequestFieldParser.mediaType(input.string(name)));
             case "ttl" -> ttl = Optional.of(RequestFieldParser.ttlMillis(input.string(name)));
+            case "version" -> version = Optional.of(input.integer(name));
+            case "expires_at" -> expiresAt = Optional.of(parseTime(input.string(name)));
             case "if_match" -> ifMatch = Optional.of(input.string(name));
             case "if_none_match" -> ifNoneMatch = Optional.of(input.string(name));
             case "idempotency_key" -> id = Optional.of(RequestFieldParser.idempotencyKey(input.string(name)));
@@ -119,20 +132,49 @@ final class BatchParser {
         }
     }
 
+    private static long parseTime(String text) {
+        try {
+            Instant time = Instant.parse(text);
+            if (time.isAfter(Instant.EPOCH) && time.isBefore(LAST_EXPIRY)) {
+                return time.toEpochMilli();
+            }
+        } catch (DateTimeParseException malformed) {
+            // The message below covers both mistakes.
+        }
+        throw JsonReader.malformed("'expires_at' must be a time after 1970, such as 2030-01-31T12:00:00Z.");
+    }
+
     private Action action() {
         boolean stores = value.isPresent() || type.isPresent() || ttl.isPresent();
         boolean writes = stores || ifMatch.isPresent() || ifNoneMatch.isPresent() || id.isPresent();
+        if ((version.isPresent() || expiresAt.isPresent()) && !op.equals("restore")) {
+            throw JsonReader.malformed("Only a restore accepts 'version' and 'expires_at'.");
+        }
         return switch (op) {
-            case "put" ->
-                new Action.Put(
-                        value.orElseThrow(() -> JsonReader.malformed("A put needs a 'value' with 'text' or 'base64'.")),
-                        type.orElse(defaultType),
-                        ttl.orElse(Action.NO_TTL));
+            case "put" -> put(Optional.empty());
+            case "restore" ->
+                requireValid(
+                        ttl.isEmpty(), "A restore takes 'expires_at' instead of 'ttl'.", put(Optional.of(saved())));
             case "delete" ->
                 requireValid(!stores, "A delete does not accept 'value', 'type' or 'ttl'.", new Action.Delete());
             case "get" -> requireValid(!writes, "A get accepts only 'key'.", new Action.Get());
-            default -> throw JsonReader.malformed("'op' must be get, put or delete.");
+            default -> throw JsonReader.malformed("'op' must be get, put, delete or restore.");
         };
+    }
+
+    private Action put(Optional<Action.Saved> saved) {
+        return new Action.Put(
+                value.orElseThrow(() -> JsonReader.malformed("A " + op + " needs a 'value' with 'text' or 'base64'.")),
+                type.orElse(defaultType),
+                ttl.orElse(Action.NO_TTL),
+                saved);
+    }
+
+    private Action.Saved saved() {
+        return new Action.Saved(
+                version.filter(number -> number >= 1 && number <= MAX_VERSION)
+                        .orElseThrow(() -> JsonReader.malformed("A restore needs a 'version' from 1 to 2^52.")),
+                expiresAt.orElse(KeyState.NEVER));
     }
 
     private static Action requireValid(boolean valid, String message, Action action) {

@@ -60,7 +60,14 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
         long window = Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR) / loops;
         LargeValueClassifier queued = new LargeValueClassifier(backend, requests, scheduler, window);
         return new Backend(
-                queued, queued, queued, backend.cluster(), backend.admin(), backend.telemetry(), backend.wallClock());
+                queued,
+                queued,
+                queued,
+                backend.cluster(),
+                backend.admin(),
+                backend.backups(),
+                backend.telemetry(),
+                backend.wallClock());
     }
 
     @Override

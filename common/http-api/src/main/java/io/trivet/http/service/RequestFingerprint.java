@@ -25,6 +25,7 @@ final class RequestFingerprint {
         RequestFingerprint fingerprint = new RequestFingerprint(0).add(key);
         if (action instanceof Action.Put put) {
             fingerprint.add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
+            put.saved().ifPresent(saved -> fingerprint.add(saved.version()).add(saved.expiresAt()));
         } else if (action instanceof Action.Delete) {
             fingerprint.add(2);
         } else if (action instanceof Action.Increment increment) {

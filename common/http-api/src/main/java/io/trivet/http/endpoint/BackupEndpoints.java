@@ -1,0 +1,104 @@
+package io.trivet.http.endpoint;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupDriver;
+import io.trivet.core.backup.BackupSettings;
+import io.trivet.core.backup.BackupSink;
+import io.trivet.core.backup.FencingFloor;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.TelemetrySource;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** Serves the requests of {@code trivet backup} and {@code trivet restore}. */
+public final class BackupEndpoints {
+    private static final String STREAM_TYPE = "application/vnd.trivet.backup-stream";
+    private static final int MAX_RUNNING = 2;
+    private static final long RESTORE_TIMEOUT_MILLIS = 20_000;
+
+    private final Backend backend;
+    private final Scheduler scheduler;
+    private final NodeState state;
+
+    /** The backups of one node. Any event loop may use it. */
+    public static final class NodeState {
+        private final Semaphore free = new Semaphore(MAX_RUNNING);
+        private volatile long lastSuccessSeconds;
+
+        public void registerMetrics(TelemetrySource telemetry) {
+            telemetry.gauge(
+                    "backups.running",
+                    "Backups that this node is sending",
+                    () -> MAX_RUNNING - free.availablePermits());
+            telemetry.gauge(
+                    "backup.last.success.timestamp.seconds",
+                    "When a complete backup was last reported to this node; 0 if none since its start",
+                    () -> lastSuccessSeconds);
+        }
+    }
+
+    public BackupEndpoints(Backend backend, Scheduler scheduler, NodeState state) {
+        this.backend = backend;
+        this.scheduler = scheduler;
+        this.state = state;
+    }
+
+    public Future<ApiResponse> backUp(ApiRequest request) {
+        Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
+        request.caller().requireList(prefix);
+        ClusterMap map = ClusterLookup.requireMap(backend.cluster());
+        int partitions = map.partitions().size();
+        JsonObject header = new JsonObject()
+                .put("cluster_id", map.clusterId().toString())
+                .put("partitions", partitions)
+                .put("release", backend.cluster().self().node().version());
+        Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
+                UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
+        if (!state.free.tryAcquire()) {
+            throw new ProblemException(
+                    ProblemType.OVERLOADED,
+                    "This node is already sending " + MAX_RUNNING + " backups. Retry later, or use another node.");
+        }
+        return Future.succeededFuture(
+                ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, scheduler, state.free::release)));
+    }
+
+    /** Only the client knows whether the backup has reached its disk or bucket. */
+    public Future<ApiResponse> reportDone(ApiRequest request) {
+        request.caller().requireList(Bytes.EMPTY);
+        state.lastSuccessSeconds = backend.wallClock().getAsLong() / 1_000;
+        return Future.succeededFuture(ApiResponse.of(204));
+    }
+
+    public Future<ApiResponse> prepareRestore(ApiRequest request) {
+        long timeoutMillis = RequestFieldParser.timeoutMillis(request.query(), RESTORE_TIMEOUT_MILLIS);
+        int partitions =
+                ClusterLookup.requireMap(backend.cluster()).partitions().size();
+        Instant now = Instant.ofEpochMilli(backend.wallClock().getAsLong());
+        long floor = FencingFloor.at(now.toEpochMilli())
+                .orElseThrow(() -> new ProblemException(
+                        ProblemType.COMMAND_REFUSED,
+                        "This node's clock shows " + now + ", so it cannot choose safe fencing numbers."
+                                + " Nothing was changed. Set the clock."));
+        JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", now.toString());
+        return new FencingFloor(backend.backups(), scheduler, BackupSettings.DEFAULTS)
+                .raise(floor, partitions, timeoutMillis)
+                .map(raised -> ApiResponse.json(200, result))
+                .recover(cause -> Future.failedFuture(new ProblemException(
+                        ProblemType.OUTCOME_UNKNOWN,
+                        cause.getMessage() + " The fencing numbers of other partitions may have risen, but no key"
+                                + " was changed. The request is safe to repeat.")));
+    }
+}

@@ -1,0 +1,157 @@
+package io.trivet.http.endpoint;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupDriver;
+import io.trivet.core.backup.BackupSink;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
+import io.trivet.http.server.ApiResponse;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one backup, and writes its rows to the client as frames. docs/internals/backups.md describes the bytes. The
+ * backup goes on only as fast as the client reads.
+ */
+final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
+    private static final long PROGRESS_MILLIS = 500;
+
+    /** The bytes of an entry besides its key, type and value. */
+    private static final int ENTRY_BYTES = 24;
+
+    private final JsonObject header;
+    private final BackupDriver driver;
+    private final Scheduler scheduler;
+    private final Runnable onClosed;
+    private Optional<HttpServerResponse> response = Optional.empty();
+    private Future<Void> lastWrite = Future.succeededFuture();
+    private boolean closed;
+
+    BackupStream(JsonObject header, Function<BackupSink, BackupDriver> driver, Scheduler scheduler, Runnable onClosed) {
+        this.header = header;
+        this.driver = driver.apply(this);
+        this.scheduler = scheduler;
+        this.onClosed = onClosed;
+    }
+
+    @Override
+    public void start(HttpServerResponse httpResponse, Runnable abort) {
+        response = Optional.of(httpResponse);
+        write('H', header);
+        reportProgress();
+        driver.run().onComplete(this::succeed, this::fail);
+    }
+
+    private void reportProgress() {
+        if (!closed) {
+            write('P', new JsonObject().put("copied_partitions", driver.copiedPartitions()));
+            scheduler.schedule(PROGRESS_MILLIS, this::reportProgress);
+        }
+    }
+
+    private void succeed(BackupDriver.Result result) {
+        String moment = Instant.ofEpochMilli(result.momentMillis()).toString();
+        LOG.info("Sent a backup of the moment {}. Holds on writes: {}", moment, result.holds());
+        end('E', new JsonObject().put("moment", moment).put("holds", result.holds()));
+    }
+
+    private void fail(Throwable cause) {
+        if (cause instanceof BackupDriver.FailedException) {
+            LOG.warn("A backup has failed. {}", cause.getMessage());
+        } else if (!closed && lastWrite.succeeded()) {
+            LOG.error("A backup has failed with an internal error. Please report this as a bug.", cause);
+        }
+        end('F', new JsonObject().put("detail", String.valueOf(cause.getMessage())));
+    }
+
+    @Override
+    public void revoke(String reason) {
+        end('F', new JsonObject().put("detail", reason));
+    }
+
+    private void end(char type, JsonObject payload) {
+        write(type, payload);
+        Optional<HttpServerResponse> open = response;
+        close();
+        open.ifPresent(HttpServerResponse::end);
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            response = Optional.empty();
+            onClosed.run();
+        }
+    }
+
+    /** The connection fails its writes if the client reads nothing for too long. */
+    @Override
+    public Future<Void> ready() {
+        return closed ? Future.failedFuture("the client has disconnected") : lastWrite;
+    }
+
+    @Override
+    public void copied(int partition, List<ListedKey> values) {
+        writeEntries('C', partition, values, List.of());
+    }
+
+    @Override
+    public void updated(int partition, List<ListedKey> values, List<Bytes> deleted) {
+        writeEntries('U', partition, values, deleted);
+    }
+
+    @Override
+    public void discard(int partition) {
+        writeEntries('R', partition, List.of(), List.of());
+    }
+
+    private void writeEntries(char type, int partition, List<ListedKey> values, List<Bytes> deleted) {
+        int expectedBytes = values.stream()
+                .mapToInt(item ->
+                        ENTRY_BYTES + item.key().length() + item.contentType().length() + item.size())
+                .sum();
+        Buffer frame = newFrame(type, expectedBytes).appendInt(partition);
+        for (ListedKey item : values) {
+            byte[] value = item.value().orElseThrow().array();
+            appendShort(frame, item.key().array())
+                    .appendLong(item.version())
+                    .appendLong(item.expiresAt() == KeyState.NEVER ? 0 : item.expiresAt());
+            appendShort(frame, item.contentType().getBytes(StandardCharsets.UTF_8))
+                    .appendInt(value.length)
+                    .appendBytes(value);
+        }
+        deleted.forEach(key -> appendShort(frame, key.array()).appendLong(0));
+        write(frame);
+    }
+
+    private static Buffer appendShort(Buffer frame, byte[] bytes) {
+        return frame.appendUnsignedShort(bytes.length).appendBytes(bytes);
+    }
+
+    private void write(char type, JsonObject payload) {
+        write(newFrame(type, 0).appendBuffer(payload.toBuffer()));
+    }
+
+    private static Buffer newFrame(char type, int expectedBytes) {
+        return Buffer.buffer(expectedBytes + ENTRY_BYTES)
+                .appendByte((byte) type)
+                .appendInt(0);
+    }
+
+    private void write(Buffer frame) {
+        frame.setInt(1, frame.length() - 1 - Integer.BYTES);
+        response.ifPresent(open -> lastWrite = open.write(frame));
+    }
+}
