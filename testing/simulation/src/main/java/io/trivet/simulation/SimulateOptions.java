@@ -39,6 +39,11 @@ final class SimulateOptions {
     boolean watch;
 
     @Option(
+            names = "--backups",
+            description = "Add backups and restores. This changes the histories and selects their mutants.")
+    boolean backups;
+
+    @Option(
             names = "--threads",
             paramLabel = "T",
             converter = PositiveNumber.class,
@@ -64,18 +69,18 @@ final class SimulateOptions {
 
     /** Returns the mutants whose names contain the text of {@code --mutant}, or all of them. */
     List<Mutant> mutants() {
-        List<Mutant> candidates = watch ? Mutants.watch() : Mutants.protocol();
+        List<Mutant> candidates = backups ? Mutants.backup() : watch ? Mutants.watch() : Mutants.protocol();
         return candidates.stream()
                 .filter(candidate -> candidate.name().contains(mutant.orElse("")))
                 .toList();
     }
 
     RunOptions runOptions() {
-        return new RunOptions(operations, watch, false, false);
+        return new RunOptions(operations, watch, backups, false, false);
     }
 
     String replayCommand(long seed) {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
-        return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "");
+        return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "");
     }
 }

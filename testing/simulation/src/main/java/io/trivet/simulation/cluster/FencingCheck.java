@@ -2,6 +2,7 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayResult;
@@ -19,10 +20,15 @@ final class FencingCheck {
     private final Map<Bytes, Long> highest = new HashMap<>();
     private final Map<Bytes, Set<Long>> written = new HashMap<>();
     private final Map<ValueState, Long> numbers = new HashMap<>();
+    private long floor;
 
-    /** Returns the highest number that any client has received for the key. */
-    long highest(Bytes key) {
-        return highest.getOrDefault(key, 0L);
+    void onFloorRaised(long raised) {
+        floor = Math.max(floor, raised);
+    }
+
+    /** Returns the highest number that any client has received for the key. A write must also exceed the floor. */
+    long highest(Bytes key, Operation.Action action) {
+        return Math.max(highest.getOrDefault(key, 0L), action instanceof Operation.Action.Get ? 0 : floor);
     }
 
     /**

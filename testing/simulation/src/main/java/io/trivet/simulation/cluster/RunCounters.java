@@ -24,6 +24,7 @@ public final class RunCounters {
     public long watchEvents;
     public long resumed;
     public long resets;
+    public long backups;
 
     public void add(RunCounters other) {
         runs += other.runs;
@@ -48,6 +49,7 @@ public final class RunCounters {
         watchEvents += other.watchEvents;
         resumed += other.resumed;
         resets += other.resets;
+        backups += other.backups;
     }
 
     @Override
@@ -59,6 +61,7 @@ public final class RunCounters {
                 + verified
                 + ", configs " + configs + ", synced " + synced + ", wipes " + wipes + ", maps " + maps
                 + ", lanes lost " + lanesLost + ", restored " + restored + ", events " + events
+                + (backups == 0 ? "" : ", backups " + backups)
                 + (watchEvents == 0
                         ? ""
                         : ", watch events " + watchEvents + ", resumed " + resumed + ", resets " + resets);

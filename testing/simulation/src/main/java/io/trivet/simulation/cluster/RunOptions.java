@@ -5,19 +5,24 @@ package io.trivet.simulation.cluster;
  *
  * @param operations the number of client operations; the same seed gives a different history for each number
  * @param watched whether to add watch clients, which also changes the history
+ * @param backedUp whether to add backups and restores, which also changes the history
  */
-public record RunOptions(int operations, boolean watched, boolean traced, boolean digested) {
-    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false);
+public record RunOptions(int operations, boolean watched, boolean backedUp, boolean traced, boolean digested) {
+    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, traced, digested);
+        return new RunOptions(operations, true, backedUp, traced, digested);
+    }
+
+    public RunOptions withBackups() {
+        return new RunOptions(operations, watched, true, traced, digested);
     }
 
     public RunOptions withTrace() {
-        return new RunOptions(operations, watched, true, digested);
+        return new RunOptions(operations, watched, backedUp, true, digested);
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, traced, true);
+        return new RunOptions(operations, watched, backedUp, traced, true);
     }
 }

@@ -50,7 +50,7 @@ final class SimClient {
 
         PendingOperation(RandomOperations.Choice choice) {
             this.choice = choice;
-            this.fencingNumberBefore = cluster.fencing().highest(choice.key());
+            this.fencingNumberBefore = cluster.fencing().highest(choice.key(), choice.action());
             this.number = cluster.beginOperation(choice.key(), choice.action(), choice.condition());
         }
     }

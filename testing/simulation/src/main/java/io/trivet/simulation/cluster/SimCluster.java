@@ -35,6 +35,7 @@ final class SimCluster {
     private final RunProfile profile;
 
     private final Optional<WatchWorkload> watchWorkload;
+    private final Optional<BackupWorkload> backupWorkload;
     private final SimNetwork network;
     private final SimLatency latency;
     private final RunTrace trace;
@@ -51,12 +52,18 @@ final class SimCluster {
     private int clientsDone;
     private boolean healed;
 
-    SimCluster(SeededRandom random, RunProfile profile, boolean traced, Optional<WatchWorkload> watchWorkload) {
+    SimCluster(
+            SeededRandom random,
+            RunProfile profile,
+            boolean traced,
+            Optional<WatchWorkload> watchWorkload,
+            Optional<BackupWorkload> backupWorkload) {
 
         this.random = random;
         this.profile = profile;
 
         this.watchWorkload = watchWorkload;
+        this.backupWorkload = backupWorkload;
         this.trace = new RunTrace(time, traced);
         this.network = new SimNetwork(time, random.fork(), profile.network());
         this.latencyRandom = random.fork();
@@ -251,6 +258,10 @@ final class SimCluster {
 
     Optional<WatchWorkload> watchWorkload() {
         return watchWorkload;
+    }
+
+    Optional<BackupWorkload> backupWorkload() {
+        return backupWorkload;
     }
 
     VirtualTime time() {

@@ -22,6 +22,7 @@ final class SimGateway implements WorkerClient {
     private final SimWallClock clock;
     private SimScheduler time;
     private Gateway gateway;
+    private KnownLeaders leaders;
     private Optional<SimWatchHub> hub = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
 
@@ -40,6 +41,7 @@ final class SimGateway implements WorkerClient {
                 time,
                 cluster.random()::nextLong,
                 this);
+        leaders = new KnownLeaders(time);
         map.ifPresent(gateway::updateMap);
         hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, this));
     }
@@ -113,11 +115,15 @@ final class SimGateway implements WorkerClient {
     void onHeartbeat(int worker, Map<Integer, Ballot> leads, Optional<ClusterMap> newest) {
         newest.ifPresent(this::onMap);
         time.deliver(() -> gateway.onHeartbeat(worker, leads));
-        time.deliver(() -> hub.ifPresent(current -> current.onHeartbeat(leads)));
+        time.deliver(() -> leaders.onHeartbeat(leads));
     }
 
     Optional<ClusterMap> map() {
         return map;
+    }
+
+    int knownLeader(int partition) {
+        return leaders.leader(map.orElseThrow(), partition);
     }
 
     /** Each restart creates a new hub. */

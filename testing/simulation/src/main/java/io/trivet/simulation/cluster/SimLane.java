@@ -1,5 +1,8 @@
 package io.trivet.simulation.cluster;
 
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupResponse;
+import io.trivet.core.backup.LaneBackups;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -33,6 +36,7 @@ final class SimLane implements StallDetectingStorage.Listener {
     private final SimWorkerProcess process;
     private final int index;
     private final Optional<ChangeFeed> changeFeed;
+    private final Optional<LaneBackups> backups;
     private SimStore store;
     private Optional<LaneReplicas> replicas = Optional.empty();
     private boolean stalled;
@@ -43,6 +47,7 @@ final class SimLane implements StallDetectingStorage.Listener {
         this.index = index;
         this.changeFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newChangeFeed(process.time()));
         this.changeFeed.ifPresent(watched -> watched.attach(() -> replicas));
+        this.backups = cluster.backupWorkload().map(load -> load.newLaneBackups(process.time(), () -> replicas));
         this.store = newStore();
     }
 
@@ -135,6 +140,14 @@ final class SimLane implements StallDetectingStorage.Listener {
 
     Future<ChangeBatch> watch(String pollerId, ChangePoll poll) {
         return changeFeed.orElseThrow().poll(pollerId, poll);
+    }
+
+    Future<BackupResponse> backUp(BackupRequest request) {
+        if (cluster.isHealed() && request.step() instanceof BackupRequest.Step.Start) {
+            // A real worker elects leaders for partitions without requests by itself.
+            replicas.ifPresent(open -> open.tryToLead(request.partition()));
+        }
+        return backups.orElseThrow().handle(request);
     }
 
     void applyMap() {

@@ -1,6 +1,5 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -10,26 +9,17 @@ import io.trivet.fixture.SimScheduler;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Runs the real {@link WatchHub} of a gateway on the simulated network. */
 final class SimWatchHub implements ChangeSource {
     private static final WatchHub.Settings LIMITS = new WatchHub.Settings(1_000, 10_000);
-    private static final long LEADER_EXPIRY_MILLIS = 1_000;
 
     private final SimCluster cluster;
     private final SimGateway gateway;
     private final SimScheduler time;
     private final WatchHub hub;
     private final String pollerId;
-    private final Map<Integer, KnownLeader> leaders = new TreeMap<>();
-
-    /** The highest leader ballot of a partition in recent heartbeats. */
-    private record KnownLeader(long at, Ballot ballot) {
-        static final KnownLeader NOTHING = new KnownLeader(-LEADER_EXPIRY_MILLIS, Ballot.NONE);
-    }
 
     SimWatchHub(SimCluster cluster, SimGateway gateway) {
         this.cluster = cluster;
@@ -43,19 +33,6 @@ final class SimWatchHub implements ChangeSource {
         return hub;
     }
 
-    void onHeartbeat(Map<Integer, Ballot> leads) {
-        leads.forEach((partition, ballot) -> {
-            if (!ballot.isBelow(leader(partition))) {
-                leaders.put(partition, new KnownLeader(time.nowMillis(), ballot));
-            }
-        });
-    }
-
-    private Ballot leader(int partition) {
-        KnownLeader last = leaders.getOrDefault(partition, KnownLeader.NOTHING);
-        return time.nowMillis() - last.at > LEADER_EXPIRY_MILLIS ? Ballot.NONE : last.ballot;
-    }
-
     @Override
     public Optional<ClusterMap> map() {
         return gateway.map();
@@ -63,10 +40,7 @@ final class SimWatchHub implements ChangeSource {
 
     @Override
     public Optional<String> leaderAddress(int partition) {
-        Ballot highest = leader(partition);
-        int worker = highest.equals(Ballot.NONE)
-                ? map().orElseThrow().assignment(partition).preferredLeader()
-                : highest.worker();
+        int worker = gateway.knownLeader(partition);
         int lane = EventBusAddresses.laneOf(partition, cluster.profile().shape().lanes());
         return Optional.of(worker + "." + lane);
     }

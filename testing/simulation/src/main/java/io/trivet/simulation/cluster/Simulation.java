@@ -30,7 +30,9 @@ public final class Simulation {
         SeededRandom world = random.fork();
         this.watchWorkload =
                 options.watched() ? Optional.of(new WatchWorkload(new SeededRandom(~seed))) : Optional.empty();
-        this.cluster = new SimCluster(world, profile, options.traced(), watchWorkload);
+        Optional<BackupWorkload> backups =
+                options.backedUp() ? Optional.of(new BackupWorkload(new SeededRandom(-seed))) : Optional.empty();
+        this.cluster = new SimCluster(world, profile, options.traced(), watchWorkload, backups);
         this.nemesis = new SimNemesis(cluster, random.fork());
     }
 
@@ -73,6 +75,7 @@ public final class Simulation {
             nemesis.start();
         }
         watchWorkload.ifPresent(present -> present.start(cluster));
+        cluster.backupWorkload().ifPresent(present -> present.start(cluster));
         int clients = profile.load().clients();
         for (int i = 0; i < clients; i++) {
             new SimClient(cluster, random.fork(), profile.load().operations() / clients).start();
@@ -84,6 +87,7 @@ public final class Simulation {
                 .violation()
                 .or(this::checkKeysReadable)
                 .or(this::checkWatchersConverge)
+                .or(this::checkBackupCompletes)
                 .or(this::checkReplicasConverge)
                 .or(this::checkLinearizability)
                 .or(this::checkWatchedKeysExpire);
@@ -109,6 +113,16 @@ public final class Simulation {
     private Optional<String> checkWatchersConverge() {
         watchWorkload.ifPresent(present -> runUntil(cluster.time().now() + 20_000, present::isDone));
         return cluster.invariants().violation().or(() -> watchWorkload.flatMap(WatchWorkload::difference));
+    }
+
+    private Optional<String> checkBackupCompletes() {
+        return cluster.backupWorkload().flatMap(backups -> {
+            runUntil(cluster.time().now() + 120_000, backups::isDone);
+            return cluster.invariants()
+                    .violation()
+                    .or(() -> Optional.of("stuck: no backup completes after healing")
+                            .filter(text -> !backups.isDone()));
+        });
     }
 
     private Optional<String> checkWatchedKeysExpire() {

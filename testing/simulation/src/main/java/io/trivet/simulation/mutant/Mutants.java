@@ -22,6 +22,11 @@ public final class Mutants {
         return WatchMutants.ALL;
     }
 
+    /** Returns the mutants that only runs with backups can catch. */
+    public static List<Mutant> backup() {
+        return BackupMutants.ALL;
+    }
+
     public static Mutant named(String name) {
         return all().filter(mutant -> mutant.name().equals(name))
                 .findAny()
@@ -29,6 +34,6 @@ public final class Mutants {
     }
 
     static Stream<Mutant> all() {
-        return Stream.concat(protocol().stream(), watch().stream());
+        return Stream.of(protocol(), watch(), backup()).flatMap(List::stream);
     }
 }

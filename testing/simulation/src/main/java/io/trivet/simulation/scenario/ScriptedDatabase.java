@@ -82,6 +82,11 @@ final class ScriptedDatabase {
         }
 
         @Override
+        public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+            return fenced(() -> rows.list(partitions, prefix, after, limit, valueBytes));
+        }
+
+        @Override
         public Future<Void> checkFence() {
             return checksFenceOnConfirm ? fenced(() -> null) : Future.succeededFuture();
         }

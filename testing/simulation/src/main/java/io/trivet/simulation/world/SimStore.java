@@ -93,6 +93,11 @@ public final class SimStore implements ReplicaStorage {
     }
 
     @Override
+    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+        return query(partitions.get(0), database -> database.rows().list(partitions, prefix, after, limit, valueBytes));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         if (failure.isPresent() || options.fenceOnConfirm()) {
             return ask(confirmations, new SimCall<>(database -> null, false));

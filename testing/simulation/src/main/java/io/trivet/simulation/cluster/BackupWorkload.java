@@ -1,0 +1,54 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupSettings;
+import io.trivet.core.backup.LaneBackups;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Adds backups and restores to a run. Their pages and memory are tiny, so that they take many steps and overflow. */
+final class BackupWorkload {
+    /** A backup never ends if its gateway restarts, so the next one does not wait for it. */
+    private static final int MAX_INTERVAL_MILLIS = 500;
+
+    private final SeededRandom random;
+    private final BackupSettings settings;
+    private final long notedBytes;
+    private long lastFloor;
+    private boolean completeAfterHealing;
+
+    BackupWorkload(SeededRandom random) {
+        this.random = random;
+        this.settings =
+                new BackupSettings(random.between(1, 3), 60, random.between(10, 80), random.between(5, 100), 10, 1_000);
+        this.notedBytes = random.oneIn(5) ? 400 : LaneBackups.DEFAULT_NOTED_BYTES;
+    }
+
+    LaneBackups newLaneBackups(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas) {
+        return new LaneBackups(scheduler, replicas, notedBytes);
+    }
+
+    void start(SimCluster cluster) {
+        if (completeAfterHealing) {
+            return;
+        }
+        SimGateway gateway = cluster.pickGateway(random);
+        boolean healed = cluster.isHealed();
+        if (gateway.isReady()) {
+            SimBackup backup = new SimBackup(cluster, gateway, settings);
+            gateway.time().deliver(() -> {
+                if (random.oneIn(6)) {
+                    backup.raiseFencingFloor(lastFloor += 1_000);
+                } else {
+                    backup.run(random).onSuccess(checked -> completeAfterHealing |= healed);
+                }
+            });
+        }
+        cluster.time().schedule(random.below(MAX_INTERVAL_MILLIS), () -> start(cluster));
+    }
+
+    boolean isDone() {
+        return completeAfterHealing;
+    }
+}
