@@ -10,7 +10,6 @@ import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.AdminCommandHandler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
-import io.trivet.server.ServerStartup;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresLogin;
@@ -99,7 +98,6 @@ final class WorkerServer implements LineageSource {
 
     private Future<PostgresLogin> loadLogin() {
         return vertx.executeBlocking(() -> new PostgresLogin(settings.postgres()))
-                .onFailure(ServerStartup::logProblems)
                 .map(loaded -> {
                     loaded.watch(vertx);
                     loaded.registerMetrics(gateway.metrics());

@@ -113,7 +113,6 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     public Future<Void> checkPorts() {
         return connection
                 .loadCertificates(vertx)
-                .onFailure(problem -> LOG.error("cannot start: {}", problem.getMessage()))
                 .compose(loaded -> vertx.executeBlocking(() -> {
                     checkPort("CLUSTER_PORT", cluster.port());
                     checkPort("BUS_PORT", cluster.busPort());

@@ -149,7 +149,6 @@ public final class GatewayServer {
         availability.start(membership.maps());
         return security.start(settings.http().host(), settings.http().https().isPresent())
                 .compose(started -> loadCertificates())
-                .onFailure(ServerStartup::logProblems)
                 .compose(loaded -> listen(mainLoop))
                 .onSuccess(server -> actualPort = server.actualPort())
                 .mapEmpty();

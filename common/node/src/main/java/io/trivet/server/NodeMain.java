@@ -103,7 +103,7 @@ public final class NodeMain implements Callable<Integer> {
         Future<String> deployed = vertx.deployVerticle(VERTICLES.getOrDefault(role, role), deployment);
         deployed.otherwiseEmpty().await();
         if (deployed.failed()) {
-            log.error("The node could not start", deployed.cause());
+            ServerStartup.logFailure(deployed.cause());
             return EXIT_START_FAILED;
         }
         return 0;

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.trivet.membership.PortUnavailableException;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.settings.SettingGroup;
@@ -20,25 +21,23 @@ public final class ServerStartup {
     /**
      * Reads and validates all settings, and applies the log format.
      *
-     * @throws InvalidSettingsException after logging each problem on its own line
+     * @throws InvalidSettingsException with all problems
      */
     public static Configuration readConfiguration(
             Vertx vertx, JsonObject json, Map<String, String> environment, List<SettingGroup> groups) {
-        try {
-            rejectClusteredVertx(vertx);
-            Configuration configuration = Configuration.read(json, environment, groups);
-            Logging.setFormat(ServerSettings.read(configuration).logs().format());
-            LOG.info("settings: {}", configuration.explicitValues(groups));
-            return configuration;
-        } catch (InvalidSettingsException invalid) {
-            logProblems(invalid);
-            throw invalid;
-        }
+        rejectClusteredVertx(vertx);
+        Configuration configuration = Configuration.read(json, environment, groups);
+        Logging.setFormat(ServerSettings.read(configuration).logs().format());
+        LOG.info("settings: {}", configuration.explicitValues(groups));
+        return configuration;
     }
 
-    public static void logProblems(Throwable failure) {
-        if (failure instanceof InvalidSettingsException invalid) {
-            invalid.problems().forEach(problem -> LOG.error("cannot start: {}", problem));
+    /** Logs one line for each mistake of the operator. Only an unexpected failure gets a stack trace. */
+    static void logFailure(Throwable failure) {
+        if (failure instanceof InvalidSettingsException || failure instanceof PortUnavailableException) {
+            failure.getMessage().lines().forEach(problem -> LOG.error("cannot start: {}", problem));
+        } else {
+            LOG.error("The node could not start", failure);
         }
     }
 

@@ -31,8 +31,8 @@ class FailingStartIT {
     @Test
     void failsIfANodeExits() throws IOException {
         try (LocalCliFixture cli = new LocalCliFixture(StubNodeVerticle.Broken.class, 1)) {
-            assertEquals(1, cli.up("-d"));
-            assertPrinted(cli, "This stub is broken.");
+            String output = cli.assertResult(1, "cannot start: This stub is broken.", cli.up("-d"));
+            assertFalse(output.contains("Exception"), output);
             assertFalse(cli.cluster().isAnyRunning());
         }
     }

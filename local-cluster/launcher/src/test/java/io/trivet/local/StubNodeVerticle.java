@@ -1,5 +1,7 @@
 package io.trivet.local;
 
+import java.util.List;
+import io.trivet.settings.InvalidSettingsException;
 import io.trivet.worker.WorkerExit;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -46,7 +48,7 @@ public class StubNodeVerticle extends VerticleBase {
     public static final class Broken extends StubNodeVerticle {
         @Override
         public Future<?> start() {
-            return Future.failedFuture("This stub is broken.");
+            return Future.failedFuture(new InvalidSettingsException(List.of("This stub is broken.")));
         }
     }
 }
