@@ -27,7 +27,7 @@ find_java() {
 }
 
 # is_built MODULE JAR FOLDER...: succeeds if no main source or pom in the folders is newer than the module's last build.
-# The pattern $more_sources adds other files. Deleting a source updates its directory's timestamp.
+# In a FOLDER that starts with "./", every file counts. Deleting a source updates its directory's timestamp.
 is_built() (
   cd "$root"
   # Prefer the stamp: the jar's timestamp would hide edits made during the build. A plain Maven run leaves no stamp.
@@ -35,7 +35,7 @@ is_built() (
   [ -f "$last" ] || last=$2
   # The file built.new exists while a build is running, or if it has failed.
   [ -f "$2" ] && [ ! -f "$1/target/built.new" ] && [ -z "$(find pom.xml "${@:3}" -name target -prune -o \
-    \( -name pom.xml -o -path '*/src/main*' -o -path "${more_sources:-}" \) -newer "$last" -print -quit 2>/dev/null)" ]
+    \( -name pom.xml -o -path '*/src/main*' -o -path './*' \) -newer "$last" -print -quit 2>/dev/null)" ]
 )
 
 # Prints the PID and command line of a live process. The command line guards against a reused PID.

@@ -43,6 +43,9 @@ class BuildScriptTest {
         String check = "is_built deploy/distribution jar common";
         assertEquals(0, run(built + check), output);
         assertEquals(1, run(built + "touch -t 202001010003 $source; " + check), output);
+        String newTest = built + "mkdir -p common/node/src/test; " + check;
+        assertEquals(0, run(newTest), output);
+        assertEquals(1, run(newTest + " ./common/node/src/test"), output);
     }
 
     @Test

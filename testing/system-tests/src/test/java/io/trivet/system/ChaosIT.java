@@ -2,6 +2,7 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.local.TlsMode;
 import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.SourcePatch;
 import io.trivet.system.chaos.ChaosMutant;
@@ -71,8 +72,8 @@ class ChaosIT {
                     CONTROLLERS,
                     WORKERS,
                     patches.isEmpty() ? LocalTestCluster.PROGRAM : patchedCommand(patches),
-                    clocks);
-            cluster.useTlsByDefault();
+                    clocks,
+                    TlsMode.CLUSTER);
             run(cluster, Optional.of(cluster));
         }
     }

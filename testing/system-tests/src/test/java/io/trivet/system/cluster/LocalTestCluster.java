@@ -63,18 +63,21 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private final int port;
     private final WorkerSet workerSet;
     private final boolean clocks;
-    private TlsMode defaultTls = TlsMode.OFF;
+    private final TlsMode defaultTls;
     private boolean closed;
 
     public LocalTestCluster(int controllers, int workers) throws IOException {
-        this(controllers, workers, PROGRAM, false);
+        this(controllers, workers, PROGRAM, false, TlsMode.OFF);
     }
 
     /**
      * @param program deploy/local or a replacement for it
      * @param clocks whether the program includes {@link ClockOffset#PATCH}
+     * @param defaultTls applies unless the system property {@code tls} is set
      */
-    public LocalTestCluster(int controllers, int workers, List<String> program, boolean clocks) throws IOException {
+    public LocalTestCluster(int controllers, int workers, List<String> program, boolean clocks, TlsMode defaultTls)
+            throws IOException {
+        this.defaultTls = defaultTls;
         this.clocks = clocks;
         this.controllers = controllers;
         this.port = findBasePort(controllers);
@@ -142,10 +145,6 @@ public final class LocalTestCluster implements ClusterUnderTest {
     @Override
     public void start() {
         start(TlsMode.parse(System.getProperty("tls", defaultTls.text())));
-    }
-
-    public void useTlsByDefault() {
-        defaultTls = TlsMode.CLUSTER;
     }
 
     public void start(TlsMode tls) {
