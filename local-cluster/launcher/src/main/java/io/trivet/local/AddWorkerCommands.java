@@ -152,7 +152,6 @@ final class AddWorkerCommands {
                     context,
                     "Replicating:",
                     now -> now.moving() + now.unavailable() + (isUp ? now.underReplicated() : 0),
-                    LocalClient.MOVE_STALL_TIMEOUT,
                     name + " was not replaced, because some partitions still lack replicas. Try again later.");
         }
 
@@ -172,7 +171,6 @@ final class AddWorkerCommands {
                     context,
                     "Copying:",
                     now -> now.underReplicated() + now.remaining() + (hasRejoined(now, name, oldNumber) ? 0 : 1),
-                    LocalClient.MOVE_STALL_TIMEOUT,
                     "Copying data to " + name + " continues in the background. Check the progress with "
                             + context.hint("status") + ".");
             terminal.println("Replaced " + name + ". All partitions are fully replicated again.");

@@ -9,10 +9,6 @@ import java.util.stream.IntStream;
 
 /** The response of {@code GET /v1/cluster}. */
 record ClusterOverview(JsonObject json) {
-    String clusterId() {
-        return json.getString("cluster_id", "");
-    }
-
     long mapVersion() {
         return json.getLong("map_version", 0L);
     }

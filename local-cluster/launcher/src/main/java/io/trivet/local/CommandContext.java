@@ -42,6 +42,17 @@ record CommandContext(
         return "'" + commandLine(arguments) + "'";
     }
 
+    /** Returns a call of {@code trivet} that addresses this cluster. Without options, it could reach another one. */
+    String clientCommandLine(String arguments) {
+        LocalCluster cluster = cluster();
+        NodeProcess node = cluster.nodes().stream()
+                .filter(NodeProcess::canRespond)
+                .findFirst()
+                .orElse(cluster.nodes().get(0));
+        return program.replaceFirst("(trivet )?local$", "trivet") + " " + arguments + " --url " + node.address()
+                + cluster.security().clientOptions();
+    }
+
     List<NodeSpec> workers(List<String> names) {
         return names.stream().distinct().map(this::worker).toList();
     }

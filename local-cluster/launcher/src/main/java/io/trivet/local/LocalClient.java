@@ -27,28 +27,36 @@ final class LocalClient implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Generous, because copying one large partition shows no progress until it is done. */
-    static final Duration MOVE_STALL_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
 
     private final LocalSecurity security;
     private final List<NodeProcess> nodes;
     private final Optional<String> token;
-    private final CliRuntime runtime;
-    private final TrivetClient client;
+    private CliRuntime runtime;
+    private TrivetClient client;
 
     /** @param token replaces the token of the cluster's operator */
     LocalClient(LocalSecurity security, List<NodeProcess> nodes, Optional<String> token) {
         this.security = security;
         this.nodes = nodes;
         this.token = token;
+    }
+
+    /** Starts the client at its first use, because a caller that only polls does not need Vert.x. */
+    private TrivetClient client() {
+        if (client != null) {
+            return client;
+        }
         JsonObject credentials = security.clientCredentials();
         TrivetClientOptions options = new TrivetClientOptions()
                 .setAddresses(nodes.stream().map(NodeProcess::address).toList())
                 .setTimeout(TIMEOUT)
                 .setCaPath(credentials.getString("ca"))
                 .setToken(token.orElse(credentials.getString("token")));
-        this.runtime = CliRuntime.start();
+        runtime = CliRuntime.start();
         try {
-            this.client = TrivetClient.create(runtime.vertx(), options);
+            client = TrivetClient.create(runtime.vertx(), options);
+            return client;
         } catch (IllegalArgumentException invalid) {
             runtime.close();
             throw security.unusableToken("Cannot use the cluster's credentials. " + invalid.getMessage());
@@ -68,7 +76,7 @@ final class LocalClient implements AutoCloseable {
     /** Returns the result, or throws the client's {@link TrivetException}. */
     <T> T call(Function<TrivetClient, Future<T>> call) {
         try {
-            return call.apply(client).await();
+            return call.apply(client()).await();
         } catch (TrivetException failure) {
             throw failure.status() == HttpURLConnection.HTTP_UNAUTHORIZED ? security.rejectedToken() : failure;
         }
@@ -92,11 +100,7 @@ final class LocalClient implements AutoCloseable {
      * @param unfinished the error to report if progress stalls or the user presses Ctrl-C
      */
     void awaitMoves(
-            CommandContext context,
-            String label,
-            ToIntFunction<ClusterOverview> remainingPartitions,
-            Duration stallTimeout,
-            String unfinished) {
+            CommandContext context, String label, ToIntFunction<ClusterOverview> remainingPartitions, String unfinished) {
         Terminal terminal = context.terminal();
         int remaining = Integer.MAX_VALUE;
         long changedNanos = System.nanoTime();
@@ -113,8 +117,8 @@ final class LocalClient implements AutoCloseable {
                 if (remaining == 0) {
                     return;
                 }
-                if (System.nanoTime() - changedNanos > stallTimeout.toNanos()) {
-                    throw new UserError("No progress for " + stallTimeout.toSeconds() + " s. " + unfinished);
+                if (System.nanoTime() - changedNanos > STALL_TIMEOUT.toNanos()) {
+                    throw new UserError("No progress for " + STALL_TIMEOUT.toSeconds() + " s. " + unfinished);
                 }
                 if (context.cancellation().await(POLL_INTERVAL)) {
                     throw UserError.interrupted(unfinished);
@@ -133,8 +137,9 @@ final class LocalClient implements AutoCloseable {
 
     @Override
     public void close() {
-        try (runtime) {
-            client.close().await();
+        if (client != null) {
+            client.close().otherwiseEmpty().await();
+            runtime.close();
         }
     }
 }

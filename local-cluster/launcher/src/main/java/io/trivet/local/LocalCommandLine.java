@@ -34,6 +34,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         },
         footer = {
             "%nEvery command takes --data. For more about one command, run 'help COMMAND'.",
+            "%nTo drain a worker or to recover from a lost quorum, use 'trivet drain' or 'trivet recover'."
+                    + " The command 'up' prints the options that they need.",
             "%nPostgreSQL is included. To use your own (version 14 to 18), set POSTGRES_HOME,"
                     + " for example to /usr/lib/postgresql/17, whenever you run up, start, add or replace.",
             "%nExit codes: 0 success, 1 failure, 2 invalid usage."
@@ -66,11 +68,8 @@ final class LocalCommandLine {
         addGroup(
                 "Change a running cluster",
                 new AddWorkerCommands.Add(),
-                new RemoveWorkerCommands.Drain(),
-                new RemoveWorkerCommands.Undrain(),
-                new RemoveWorkerCommands.Remove(),
-                new AddWorkerCommands.Replace(),
-                new RecoverCommand());
+                new RemoveWorkersCommand(),
+                new AddWorkerCommands.Replace());
         root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::listCommands);
         root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         root.setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);

@@ -144,6 +144,15 @@ final class LocalSecurity {
                 : "curl";
     }
 
+    /** Returns the options that {@code trivet} needs, with a leading space. */
+    String clientOptions() {
+        return mode.usesHttps()
+                ? " --cacert %s --token-file %s"
+                        .formatted(
+                                ClusterDirectory.quoteForShell(authorities), ClusterDirectory.quoteForShell(tokenFile))
+                : "";
+    }
+
     /** Returns a paragraph for the welcome text. */
     String describe() {
         return switch (mode) {

@@ -49,6 +49,7 @@ final class StatusReport {
                       %1$s unpause %2$s
                     """.formatted(prefix, last.name(), first.url(), security.curlCommand()));
         }
+        terminal.println("Use the client:    " + context.clientCommandLine("status"));
         terminal.println("List all commands: " + prefix + " help");
         terminal.println("Stop the cluster:  " + (background ? prefix + " down" : "press Ctrl-C"));
     }

@@ -3,17 +3,14 @@ package io.trivet.local;
 import io.trivet.client.Batch;
 import io.trivet.client.KeyValue;
 import io.trivet.client.ListOptions;
-import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetException;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The requests of the test kit. Each is repeated for a while, because a test may just have caused a fault. */
@@ -23,17 +20,14 @@ final class TestKitRequests implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int PAGE_KEYS = 1_000;
 
-    private final LocalSecurity security;
     private final List<NodeProcess> nodes;
     private final Optional<String> token;
     private final Cancellation cancellation;
-
-    /** Starts at its first use, so that it does not compete with the nodes for the processor while they start. */
-    private LocalClient client;
+    private final LocalClient client;
 
     TestKitRequests(
             LocalSecurity security, List<NodeProcess> nodes, Optional<String> token, Cancellation cancellation) {
-        this.security = security;
+        this.client = new LocalClient(security, nodes, token);
         this.nodes = nodes;
         this.token = token;
         this.cancellation = cancellation;
@@ -66,7 +60,7 @@ final class TestKitRequests implements AutoCloseable {
         return await(
                 "The key '" + key + "' has no leader",
                 () -> Optional.ofNullable(
-                        call(trivet -> trivet.admin().mapping(key)).getString("leader")));
+                        client.call(trivet -> trivet.admin().mapping(key)).getString("leader")));
     }
 
     void deleteAllKeys() {
@@ -77,22 +71,15 @@ final class TestKitRequests implements AutoCloseable {
 
     /** Returns the number of keys that were found. If a delete fails, its key is on the next page again. */
     private int deleteOnePage() {
-        List<KeyValue> keys = call(trivet ->
+        List<KeyValue> keys = client.call(trivet ->
                         trivet.list("", new ListOptions().setLimit(PAGE_KEYS).setValues(false)))
                 .entries();
-        call(trivet -> {
+        client.call(trivet -> {
             Batch batch = trivet.batch();
             keys.forEach(entry -> batch.delete(entry.key()));
             return batch.execute();
         });
         return keys.size();
-    }
-
-    private <T> T call(Function<TrivetClient, Future<T>> call) {
-        if (client == null) {
-            client = new LocalClient(security, nodes, token);
-        }
-        return client.call(call);
     }
 
     private <T> T await(String failure, Supplier<Optional<T>> attempt) {
@@ -117,8 +104,6 @@ final class TestKitRequests implements AutoCloseable {
 
     @Override
     public void close() {
-        if (client != null) {
-            client.close();
-        }
+        client.close();
     }
 }

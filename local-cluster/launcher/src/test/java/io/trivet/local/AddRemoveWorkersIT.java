@@ -79,7 +79,8 @@ class AddRemoveWorkersIT {
         assertEquals(0, cli.run("kill", name, "pg" + number));
         JsonObject down = worker(name, 2, "DOWN", 4);
         cli.script("c1", overviews(overview(down).put("progress", progress(0, 0, 0, 1))));
-        cli.assertResult(1, "may need its data", cli.run("remove", name));
+        String output = cli.assertResult(1, "may need its data", cli.run("remove", name));
+        assertTrue(output.contains("deploy/trivet recover " + name + " --url http://127.0.0.1:" + cli.port), output);
 
         JsonObject refused = new JsonObject().put(command, problem(409, "command-refused", "It is not down."));
         cli.script("c1", overviews(overview(down)).put("answers", refused));
@@ -121,6 +122,8 @@ class AddRemoveWorkersIT {
         cli.assertResult(2, "one at a time", cli.run("replace", "w1", "w2"));
 
         String password = cli.cluster().postgresOf("w2").orElseThrow().access().password();
+        ClusterDirectory directory = ClusterDirectory.at(cli.data);
+        directory.writeSpec(directory.readSpec().markRemoved(List.of("w2")));
         JsonObject copying = overview(w1, w2, worker("w2", 7, "UP", 0)).put("progress", progress(4, 0, 4, 0));
         cli.script(
                 "c1",

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests drain, undrain, status and recover against scripted stub nodes. */
+/** Tests status, and the admin commands that remove sends, against scripted stub nodes. */
 class LocalAdminCommandsIT {
     private static final JsonObject DEFAULT_SCRIPT = new JsonObject();
 
@@ -49,42 +49,42 @@ class LocalAdminCommandsIT {
         return new JsonObject().put("answers", new JsonObject().put(command, answer));
     }
 
-    @Test
-    void drainShowsProgress() {
-        cli.script(
-                "c1",
-                overviews(
-                        // The client reads the version of the cluster map before it sends the command.
-                        overview(),
-                        overview(worker("w2", 1, "UP", 6)).put("map_version", 0),
-                        overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0)),
-                        overview(worker("w2", 1, "UP", 0).put("map_voter", true)),
-                        overview(worker("w2", 1, "UP", 0))));
-        String output = cli.assertResult(0, "Draining: 0 of 6 partitions.", cli.run("drain", "w2"));
-        assertTrue(output.contains("Draining: 6 of 6 partitions."), output);
-        assertTrue(output.contains("Drained w2."), output);
-        assertEquals(List.of("POST /v1/workers/w2/drain"), cli.commands("c1"));
+    /** A refusal keeps the worker for the other tests. */
+    private static JsonObject refusesDrain() {
+        return answers("POST /v1/workers/w2/drain", problem(409, "command-refused", "Three workers must remain."))
+                .mergeIn(overviews(overview(worker("w2", 1, "UP", 6))));
     }
 
     @Test
-    void drainsInTheBackground() {
-        cli.script("c1", overviews(overview(worker("w2", 1, "UP", 6))));
-        cli.assertResult(0, "Draining w2", cli.run("drain", "w2", "-d"));
-        cli.assertResult(0, "w2 can store data again", cli.run("undrain", "w2"));
-        assertEquals(List.of("POST /v1/workers/w2/drain", "POST /v1/workers/w2/undrain"), cli.commands("c1"));
+    void drainingShowsProgress() {
+        JsonObject full = overview(worker("w2", 1, "UP", 6));
+        JsonObject script = overviews(
+                full,
+                // The client reads the version of the cluster map before it sends the command.
+                full,
+                overview(worker("w2", 1, "UP", 6)).put("map_version", 0),
+                overview(worker("w2", 1, "UP", 0).put("map_voter", true)),
+                overview(worker("w2", 1, "UP", 0)));
+        cli.script("c1", script.mergeIn(answers("DELETE /v1/workers/w2", problem(409, "command-refused", "Not now."))));
+        String output = cli.assertResult(1, "Draining: 0 of 6 partitions.", cli.run("remove", "w2"));
+        assertTrue(output.contains("Draining: 5 of 6 partitions."), output);
+        assertTrue(output.contains("Drained w2."), output);
+        assertEquals(List.of("POST /v1/workers/w2/drain", "DELETE /v1/workers/w2"), cli.commands("c1"));
     }
 
     @Test
     void ctrlCStopsWaitingButNotDraining() {
         cli.script("c1", overviews(overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0))));
         Cancellation cancellation = new Cancellation();
-        CompletableFuture<Integer> drain = cli.runAsync(cancellation, "drain", "w2");
+        CompletableFuture<Integer> drain = cli.runAsync(cancellation, "remove", "w2");
         while (!cli.hasPrinted("0 of 6 partitions")) {
             assertFalse(cancellation.await(Duration.ofMillis(10)) || drain.isDone(), "it waits");
         }
         CompletableFuture<Void> ctrlC = LocalCliFixture.inBackground(cancellation::cancel);
         cli.assertResult(
-                130, "Draining continues", drain.orTimeout(60, TimeUnit.SECONDS).join());
+                130,
+                "To cancel it, run: deploy/trivet undrain WORKER --url http://127.0.0.1:" + cli.port + "\n",
+                drain.orTimeout(60, TimeUnit.SECONDS).join());
         cancellation.cleanupFinished();
         ctrlC.join();
         assertEquals(List.of("POST /v1/workers/w2/drain"), cli.commands("c1"));
@@ -92,28 +92,28 @@ class LocalAdminCommandsIT {
 
     @Test
     void printsTheReasonForARejection() {
-        JsonObject refused = problem(409, "command-refused", "Three workers must remain.");
-        cli.script("c1", answers("POST /v1/workers/w2/drain", refused));
-        cli.assertResult(1, "Three workers must remain.", cli.run("drain", "w2"));
+        cli.script("c1", refusesDrain());
+        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
         assertEquals(1, cli.commands("c1").size(), "a refusal is final");
-        cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("drain", "w9"));
+        cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("remove", "w9"));
         cli.assertResult(2, "Unknown worker 'c1'", cli.run("remove", "c1"));
-        cli.assertResult(2, "Missing required parameter: 'WORKER'", cli.run("undrain"));
+        cli.assertResult(2, "Missing required parameter: 'WORKER'", cli.run("remove"));
     }
 
     @Test
     void retriesOnAnotherNode() {
-        cli.script("c1", answers("POST /v1/workers/w2/undrain", problem(504, "outcome-unknown", "Outcome unknown.")));
-        cli.script("w1", overviews(overview()));
-        cli.assertResult(0, "w2 can store data", cli.run("undrain", "w2"));
+        JsonObject unknown = problem(504, "outcome-unknown", "Outcome unknown.");
+        cli.script("c1", answers("POST /v1/workers/w2/drain", unknown).mergeIn(overviews(overview(worker("w2", 1, "UP", 6)))));
+        cli.script("w1", refusesDrain());
+        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
         assertEquals(1, cli.commands("w1").size());
     }
 
     @Test
     void skipsPausedNodes() {
-        cli.script("w1", overviews(overview()));
+        cli.script("w1", refusesDrain());
         assertEquals(0, cli.run("pause", "c1"));
-        cli.assertResult(0, "w2 can store data", cli.run("undrain", "w2"));
+        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
         assertEquals(1, cli.commands("w1").size());
         assertEquals(0, cli.run("unpause", "c1"));
     }
@@ -132,38 +132,5 @@ class LocalAdminCommandsIT {
         assertTrue(output.contains("1 partition is under-replicated"), output);
         assertTrue(output.contains("3 partitions are unavailable"), output);
         assertTrue(output.contains("wait for w2."), output);
-    }
-
-    /** Without the lock, the command could not record the lost workers. */
-    @Test
-    void doesNotRecoverWhileTheClusterIsLocked() {
-        assertEquals(0, cli.run("kill", "w2"));
-        ClusterDirectory.at(cli.data).withLock(() -> {
-            int code = cli.run("recover", "--lost", "w2", "--yes");
-            cli.assertResult(1, "Another command is running", code);
-        });
-        assertEquals(List.of(), cli.commands("c1"));
-        assertEquals(0, cli.run("start", "w2"));
-    }
-
-    @Test
-    void recoverShowsTheRiskUntilConfirmed() {
-        cli.assertResult(1, "w2 is still running, so it is not lost", cli.run("recover", "--lost", "w2", "--yes"));
-        cli.assertResult(2, "Unknown worker 'w9'", cli.run("recover", "--lost", "w9"));
-        assertEquals(0, cli.run("kill", "w2"));
-        JsonObject unconfirmed = problem(409, "not-confirmed", "Repeat the request.");
-        unconfirmed.getJsonObject("json").put("risk", "Much is lost.");
-        cli.script("c1", answers("POST /v1/recover", unconfirmed));
-        String output = cli.assertResult(1, "Much is lost.\n", cli.run("recover", "--lost", "w2"));
-        assertTrue(output.contains("recover --lost w2 --yes"), output);
-        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"],\"confirm\":\"\"}"), cli.commands("c1"));
-
-        JsonObject waiting = overview().put("progress", progress(0, 0, 0, 3));
-        cli.script("c1", overviews(waiting, waiting, overview()));
-        cli.assertResult(0, "All partitions are available", cli.run("recover", "--lost", "w2", "--yes"));
-        assertEquals(List.of("POST /v1/recover {\"lost\":[\"w2\"],\"confirm\":\"the-id\"}"), cli.commands("c1"));
-        cli.assertResult(2, "Unknown name 'w2'", cli.run("start", "w2"));
-        cli.assertResult(0, "Deleted the database of w2", cli.run("replace", "w2", "-d"));
-        cli.assertResult(0, "w2   ready", cli.run("status"));
     }
 }

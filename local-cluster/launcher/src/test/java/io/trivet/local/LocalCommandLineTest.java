@@ -1,7 +1,6 @@
 package io.trivet.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -93,23 +92,9 @@ class LocalCommandLineTest {
     void restrictsOptionsToTheirCommand() {
         assertEquals(1, parse(Add.class, "add").count);
         assertEquals(3, parse(Add.class, "-n", "3", "add").count);
-        assertEquals(
-                List.of("w1", "w2"),
-                parse(RecoverCommand.class, "recover", "--lost=w1,w2", "--yes").lost());
-        assertEquals(
-                List.of("w1", "w2"),
-                parse(RecoverCommand.class, "recover", "--lost", "w1,", "w2", "w1")
-                        .lost());
-        assertTrue(parse(RecoverCommand.class, "recover", "--lost", "w1", "--yes").confirmed);
-        assertFalse(parse(RecoverCommand.class, "recover", "--lost", "w1").confirmed);
-
         assertUsageError("-n is only valid with 'add'", () -> parse("up", "-n", "3"));
-        assertUsageError("--yes is only valid with 'recover'", () -> parse("remove", "w1", "--yes"));
         assertUsageError("--port is only valid with 'up'", () -> parse("down", "--port", "9000"));
         assertUsageError("'-n': 'two' is not a 32-bit integer", () -> parse("add", "-n", "two"));
-        assertUsageError(
-                "--lost w1,w2",
-                () -> parse(RecoverCommand.class, "recover", "--lost", ",").lost());
     }
 
     @Test
@@ -132,16 +117,16 @@ class LocalCommandLineTest {
     void hasHelpForAllCommandsAndForEach() {
         String all = help("help", "--port", "9000");
         assertTrue(all.startsWith("Usage: my%dir/local [COMMAND]"), all);
-        assertTrue(all.contains("  drain WORKER... [-d]") && all.contains("--workers"), all);
+        assertTrue(all.contains("  replace WORKER [-d]") && all.contains("--workers"), all);
         assertTrue(
                 all.replaceAll("\\s", "")
                         .contains(ClusterDirectory.defaultPath().toString().replace(" ", "")),
                 all);
         assertEquals(all, help("-h"));
 
-        String drain = help("help", "drain");
-        assertTrue(drain.startsWith("Usage: my%dir/local drain WORKER... [-d]"), drain);
-        assertEquals(drain, help("drain", "--help"));
+        String replace = help("help", "replace");
+        assertTrue(replace.startsWith("Usage: my%dir/local replace WORKER [-d]"), replace);
+        assertEquals(replace, help("replace", "--help"));
     }
 
     @Test

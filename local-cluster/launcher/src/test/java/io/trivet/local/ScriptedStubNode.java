@@ -27,7 +27,6 @@ public final class ScriptedStubNode extends StubNodeVerticle {
             nodes.add(worker);
         }
         return new JsonObject()
-                .put("cluster_id", "the-id")
                 .put("map_version", 1)
                 .put("replicas", 3)
                 .put("partitions", 8)

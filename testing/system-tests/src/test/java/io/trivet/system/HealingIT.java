@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import io.trivet.system.chaos.DrainFaults;
 import io.trivet.local.tools.StallMonitor;
 import io.trivet.system.check.ClientSeconds;
 import io.trivet.system.check.GuaranteeViolation;
@@ -138,10 +139,11 @@ class HealingIT {
     private void shrinkByTwo() {
         // w1 is a map voter, and w6 is not.
         List<String> leavers = List.of("w1", "w6");
+        DrainFaults drains = new DrainFaults(fixture.loop(), fixture.http(), cluster, fixture.inspector());
         change(
                 "w1 and w6 drained",
                 List.of("w2", "w3", "w4", "w5"),
-                () -> cluster.run("drain", "-d", leavers.get(0), leavers.get(1)));
+                () -> leavers.forEach(leaver -> drains.sendCommand(leaver, "drain")));
         for (String leaver : leavers) {
             NodeUnderTest node = cluster.node(leaver);
             load.nodeDown(node);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** Drains and undrains a random worker. This moves replicas without needing another machine. */
-final class DrainFaults {
+public final class DrainFaults {
     private static final int ACCEPTED = 202;
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
@@ -26,7 +26,7 @@ final class DrainFaults {
     private final ClusterUnderTest cluster;
     private final ClusterInspector inspector;
 
-    DrainFaults(ClientEventLoop loop, TestHttpClient http, ClusterUnderTest cluster, ClusterInspector inspector) {
+    public DrainFaults(ClientEventLoop loop, TestHttpClient http, ClusterUnderTest cluster, ClusterInspector inspector) {
         this.loop = loop;
         this.http = http;
         this.cluster = cluster;
@@ -47,7 +47,7 @@ final class DrainFaults {
     }
 
     /** Retries, because a node may be down or unable to reach the active controller. Both commands are idempotent. */
-    private void sendCommand(String worker, String what) {
+    public void sendCommand(String worker, String what) {
         Request request = new Request(HttpMethod.POST, "/v1/workers/" + worker + "/" + what, Map.of(), "");
         TimedWait.until("trying to " + what + " " + worker, TIMEOUT, () -> refusal(request));
     }
