@@ -1,5 +1,7 @@
 package io.trivet.cli;
 
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import io.trivet.client.TrivetClientOptions;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -72,12 +74,10 @@ final class SharedOptions {
     @Option(names = "--key", order = 8, paramLabel = "FILE", description = "Its private key. Default: TRIVET_KEY.")
     private File privateKey;
 
-    @Option(
-            names = {"-h", "--help"},
-            order = 9,
-            usageHelp = true,
-            description = "Shows this help.")
-    private boolean help;
+    /** Returns null for an unknown name. */
+    static OptionSpec find(String name) {
+        return CommandSpec.forAnnotatedObject(new SharedOptions()).findOption(name);
+    }
 
     boolean json() {
         return format == Format.JSON;

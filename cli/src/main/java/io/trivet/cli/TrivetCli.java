@@ -2,7 +2,6 @@ package io.trivet.cli;
 
 import io.trivet.certs.CertsCommand;
 import io.trivet.client.TrivetException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -74,7 +71,8 @@ public final class TrivetCli {
     int run(CliRuntime runtime, Map<String, String> environment, List<String> arguments) {
         try {
             requireUtf8(arguments);
-            CommandLine parser = parse(withCommandFirst(arguments));
+            CommandLine parser = parse(CommandSyntax.withCommandFirst(
+                    arguments.isEmpty() ? List.of("--help") : arguments, commands.keySet(), SharedOptions::find));
             if (CommandLine.printHelpIfRequested(parser.getParseResult())) {
                 return 0;
             }
@@ -112,33 +110,14 @@ public final class TrivetCli {
         }
     }
 
-    /** Allows the shared options before the command, as in "trivet --url URL get KEY". */
-    private List<String> withCommandFirst(List<String> arguments) {
-        if (arguments.isEmpty()) {
-            return List.of("--help");
-        }
-        int position = 0;
-        boolean allKnown = true;
-        while (position < arguments.size() && arguments.get(position).startsWith("-")) {
-            OptionSpec option =
-                    CommandSpec.forAnnotatedObject(new SharedOptions()).findOption(arguments.get(position));
-            allKnown &= option != null;
-            position += option == null ? 1 : 1 + option.arity().min();
-        }
-        List<String> ordered = new ArrayList<>(arguments);
-        if (position < arguments.size() && (allKnown || commands.containsKey(arguments.get(position)))) {
-            ordered.add(0, ordered.remove(position));
-        }
-        return ordered;
-    }
-
     /** Builds only the command that runs, because picocli needs several milliseconds for each command. */
     private CommandLine parse(List<String> arguments) {
         Supplier<Object> command = commands.get(arguments.get(0));
         CommandLine parser = command == null
                 ? allCommands()
                 : new CommandLine(command.get()).setCommandName("trivet " + arguments.get(0));
-        parser.setExpandAtFiles(false)
+        CommandSyntax.withHelpOption(parser)
+                .setExpandAtFiles(false)
                 .setOverwrittenOptionsAllowed(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(streams.hasColours() ? Ansi.ON : Ansi.OFF))
@@ -189,12 +168,6 @@ public final class TrivetCli {
     static final class Completion implements Runnable {
         @Spec
         private CommandSpec spec;
-
-        @Option(
-                names = {"-h", "--help"},
-                usageHelp = true,
-                description = "Shows this help.")
-        private boolean help;
 
         @Parameters(paramLabel = "SHELL", description = "bash or zsh.")
         private String shell;

@@ -51,13 +51,6 @@ final class UsersCommand {
             description = "The users file. Default: users.json.")
     private Path file = Path.of("users.json");
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = ScopeType.INHERIT,
-            description = "Shows this help.")
-    private boolean help;
-
     @Command(description = "Adds a user, and prints the user's first token.")
     int add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
         return reportFailure(() -> {

@@ -1,8 +1,6 @@
 package io.trivet.certs;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ScopeType;
 
 /** The command {@code trivet certs}. */
 @Command(
@@ -17,11 +15,4 @@ import picocli.CommandLine.ScopeType;
             "  ${COMMAND-FULL-NAME} renew --out certs",
             "  ${COMMAND-FULL-NAME} create --help"
         })
-public final class CertsCommand {
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = ScopeType.INHERIT,
-            description = "Shows this help.")
-    private boolean help;
-}
+public final class CertsCommand {}

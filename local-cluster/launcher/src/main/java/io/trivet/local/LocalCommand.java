@@ -22,13 +22,6 @@ abstract class LocalCommand {
             description = "The cluster's directory.%nDefault: ${DEFAULT-VALUE}")
     private String data = ClusterDirectory.defaultPath().toString();
 
-    @Option(
-            names = {"-h", "--help"},
-            order = 2,
-            usageHelp = true,
-            description = "Shows this help.")
-    private boolean help;
-
     CommandContext context;
     ClusterDirectory directory;
     Terminal terminal;

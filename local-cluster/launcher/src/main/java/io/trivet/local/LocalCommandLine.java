@@ -1,9 +1,9 @@
 package io.trivet.local;
 
+import io.trivet.cli.CommandSyntax;
 import io.trivet.cli.UsageMessage;
 import io.trivet.local.tools.UserError;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,6 @@ import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -49,12 +48,6 @@ final class LocalCommandLine {
     private final CommandLine root = new CommandLine(this);
     private final Map<String, List<CommandLine>> groups = new LinkedHashMap<>();
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            hidden = true)
-    private boolean help;
-
     LocalCommandLine(String program) {
         root.setCommandName(program);
         addGroup("Start and stop", new ClusterCommands.Up(), new ClusterCommands.Down());
@@ -72,7 +65,8 @@ final class LocalCommandLine {
                 new AddWorkerCommands.Replace());
         root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::listCommands);
         root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        root.setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
+        CommandSyntax.withHelpOption(root).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
     }
 
     private void addGroup(String heading, LocalCommand... commands) {
@@ -96,7 +90,7 @@ final class LocalCommandLine {
     /** Returns the command to run, or nothing after it has printed the requested help. */
     Optional<LocalCommand> parse(List<String> arguments, PrintWriter out) {
         try {
-            ParseResult result = root.parseArgs(withCommandFirst(arguments).toArray(String[]::new));
+            ParseResult result = root.parseArgs(withDefaultCommand(arguments).toArray(String[]::new));
             CommandLine command =
                     result.hasSubcommand() ? result.subcommand().commandSpec().commandLine() : root;
             if (command.isUsageHelpRequested()) {
@@ -109,30 +103,21 @@ final class LocalCommandLine {
         }
     }
 
-    /** Allows options before the command, and no command at all. Picocli supports neither. */
-    private List<String> withCommandFirst(List<String> arguments) {
-        List<String> rest = new ArrayList<>(arguments);
-        boolean wantsHelp = rest.contains("-h") || rest.contains("--help");
-        String command = removeFirstWord(rest).orElse(wantsHelp ? "help" : DEFAULT_COMMAND);
-        if (command.equals("help")) {
-            Optional<String> topic = removeFirstWord(rest).filter(root.getSubcommands()::containsKey);
-            return Stream.concat(topic.stream(), Stream.of("--help")).toList();
+    /** Picocli has no default subcommand. */
+    private List<String> withDefaultCommand(List<String> arguments) {
+        List<String> words = CommandSyntax.withCommandFirst(
+                arguments, root.getSubcommands().keySet(), name -> findOption(name).orElse(null));
+        if (words.indexOf("help") == 0) {
+            words.set(0, "--help");
+            return withDefaultCommand(words);
         }
-        return root.getSubcommands().containsKey(command)
-                ? Stream.concat(Stream.of(command), rest.stream()).toList()
-                : List.of(command);
-    }
-
-    /** Removes the first argument that is neither an option nor the value of an option. */
-    private Optional<String> removeFirstWord(List<String> arguments) {
-        int position = 0;
-        while (position < arguments.size() && arguments.get(position).startsWith("-")) {
-            String name = arguments.get(position);
-            // An unknown option is an error in any case. Skipping the next argument blames the option, not its value.
-            int values = findOption(name).map(option -> option.arity().min()).orElse(1);
-            position += name.contains("=") ? 1 : 1 + values;
+        if (words.isEmpty() || words.get(0).startsWith("-")) {
+            if (words.contains("-h") || words.contains("--help")) {
+                return List.of("--help");
+            }
+            words.add(0, DEFAULT_COMMAND);
         }
-        return position < arguments.size() ? Optional.of(arguments.remove(position)) : Optional.empty();
+        return words;
     }
 
     private Optional<OptionSpec> findOption(String name) {

@@ -127,6 +127,7 @@ class LocalCommandLineTest {
         String replace = help("help", "replace");
         assertTrue(replace.startsWith("Usage: my%dir/local replace WORKER [-d]"), replace);
         assertEquals(replace, help("replace", "--help"));
+        assertEquals(replace, help("--data=x", "help", "replace"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.trivet.benchmark;
 
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
+import picocli.CommandLine.ScopeType;
 import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
 import io.trivet.benchmark.plan.DataSet;
@@ -133,6 +134,7 @@ final class BenchmarkOptions {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
+            scope = ScopeType.INHERIT,
             description = "Show this help.")
     private boolean help;
 

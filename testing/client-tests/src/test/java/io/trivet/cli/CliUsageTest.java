@@ -38,6 +38,13 @@ class CliUsageTest {
         assertTrue(help.contains("\n  " + command + " "), help);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"get", "users add", "certs create", "completion"})
+    void everyKindOfCommandHasTheHelpOption(String command) {
+        String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], command + " -h").exits(0).out();
+        assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
+    }
+
     @Test
     void thePartsOfADurationAddUp() {
         assertEquals(Duration.ofMinutes(90).plusMillis(5), new DurationArgument().convert("1h30m5ms"));

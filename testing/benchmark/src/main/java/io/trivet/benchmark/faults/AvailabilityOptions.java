@@ -100,12 +100,6 @@ public final class AvailabilityOptions {
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the result as JSON.")
     private Optional<Path> json = Optional.empty();
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    private boolean help;
-
     /** The duration of each phase of a round. The last phase starts when the repair has finished. */
     record Phases(Duration before, Duration during, Duration after) {}
 
