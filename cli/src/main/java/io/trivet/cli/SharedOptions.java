@@ -1,7 +1,5 @@
 package io.trivet.cli;
 
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import io.trivet.client.TrivetClientOptions;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -14,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** The options of every command that calls a cluster. Nodes must ignore each variable here: see their Configuration. */

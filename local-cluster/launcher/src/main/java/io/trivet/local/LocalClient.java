@@ -100,7 +100,10 @@ final class LocalClient implements AutoCloseable {
      * @param unfinished the error to report if progress stalls or the user presses Ctrl-C
      */
     void awaitMoves(
-            CommandContext context, String label, ToIntFunction<ClusterOverview> remainingPartitions, String unfinished) {
+            CommandContext context,
+            String label,
+            ToIntFunction<ClusterOverview> remainingPartitions,
+            String unfinished) {
         Terminal terminal = context.terminal();
         int remaining = Integer.MAX_VALUE;
         long changedNanos = System.nanoTime();

@@ -106,7 +106,9 @@ final class LocalCommandLine {
     /** Picocli has no default subcommand. */
     private List<String> withDefaultCommand(List<String> arguments) {
         List<String> words = CommandSyntax.withCommandFirst(
-                arguments, root.getSubcommands().keySet(), name -> findOption(name).orElse(null));
+                arguments,
+                root.getSubcommands().keySet(),
+                name -> findOption(name).orElse(null));
         if (words.indexOf("help") == 0) {
             words.set(0, "--help");
             return withDefaultCommand(words);

@@ -103,7 +103,9 @@ class LocalAdminCommandsIT {
     @Test
     void retriesOnAnotherNode() {
         JsonObject unknown = problem(504, "outcome-unknown", "Outcome unknown.");
-        cli.script("c1", answers("POST /v1/workers/w2/drain", unknown).mergeIn(overviews(overview(worker("w2", 1, "UP", 6)))));
+        cli.script(
+                "c1",
+                answers("POST /v1/workers/w2/drain", unknown).mergeIn(overviews(overview(worker("w2", 1, "UP", 6)))));
         cli.script("w1", refusesDrain());
         cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
         assertEquals(1, cli.commands("w1").size());

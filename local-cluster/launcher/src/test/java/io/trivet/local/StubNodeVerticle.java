@@ -1,11 +1,11 @@
 package io.trivet.local;
 
-import java.util.List;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.worker.WorkerExit;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 
 /** Stands in for a worker or controller. It only reports its readiness and its settings. */
 public class StubNodeVerticle extends VerticleBase {

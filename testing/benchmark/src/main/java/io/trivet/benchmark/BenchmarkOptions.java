@@ -2,7 +2,6 @@ package io.trivet.benchmark;
 
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
-import picocli.CommandLine.ScopeType;
 import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
 import io.trivet.benchmark.plan.DataSet;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """

@@ -41,7 +41,9 @@ class CliUsageTest {
     @ParameterizedTest
     @ValueSource(strings = {"get", "users add", "certs create", "completion"})
     void everyKindOfCommandHasTheHelpOption(String command) {
-        String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], command + " -h").exits(0).out();
+        String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], command + " -h")
+                .exits(0)
+                .out();
         assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
     }
 

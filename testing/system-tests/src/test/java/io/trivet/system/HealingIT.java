@@ -1,7 +1,7 @@
 package io.trivet.system;
 
-import io.trivet.system.chaos.DrainFaults;
 import io.trivet.local.tools.StallMonitor;
+import io.trivet.system.chaos.DrainFaults;
 import io.trivet.system.check.ClientSeconds;
 import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.cluster.ClusterInspector;

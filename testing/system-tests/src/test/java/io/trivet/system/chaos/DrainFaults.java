@@ -26,7 +26,8 @@ public final class DrainFaults {
     private final ClusterUnderTest cluster;
     private final ClusterInspector inspector;
 
-    public DrainFaults(ClientEventLoop loop, TestHttpClient http, ClusterUnderTest cluster, ClusterInspector inspector) {
+    public DrainFaults(
+            ClientEventLoop loop, TestHttpClient http, ClusterUnderTest cluster, ClusterInspector inspector) {
         this.loop = loop;
         this.http = http;
         this.cluster = cluster;
