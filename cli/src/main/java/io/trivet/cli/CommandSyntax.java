@@ -16,8 +16,8 @@ public final class CommandSyntax {
     private CommandSyntax() {}
 
     /**
-     * Gives a command and all its subcommands the help option. An inherited option would collide with that of picocli's
-     * own help command, and would miss a command that is built without its parent.
+     * Gives a command and all its subcommands the help option. An inherited option would miss the commands that
+     * {@link TrivetCli} builds without their parent.
      */
     public static CommandLine withHelpOption(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
