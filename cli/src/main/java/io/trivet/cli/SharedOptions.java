@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** The options of every command that calls a cluster. Nodes must ignore each variable here: see their Configuration. */
@@ -72,12 +74,10 @@ final class SharedOptions {
     @Option(names = "--key", order = 8, paramLabel = "FILE", description = "Its private key. Default: TRIVET_KEY.")
     private File privateKey;
 
-    @Option(
-            names = {"-h", "--help"},
-            order = 9,
-            usageHelp = true,
-            description = "Shows this help.")
-    private boolean help;
+    /** Returns null for an unknown name. */
+    static OptionSpec find(String name) {
+        return CommandSpec.forAnnotatedObject(new SharedOptions()).findOption(name);
+    }
 
     boolean json() {
         return format == Format.JSON;
