@@ -13,11 +13,11 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("18902e4504eb6456", digest("--seeds", "100"));
+        assertEquals("be24b04870ae901e", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("4d8000b3b925f50f", digest("--seeds", "30", "--watch"));
+        assertEquals("021648426af17043", digest("--seeds", "30", "--watch"));
     }
 }

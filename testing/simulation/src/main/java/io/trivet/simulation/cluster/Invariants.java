@@ -11,8 +11,10 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -40,6 +42,7 @@ public final class Invariants {
     private final Map<Integer, TreeMap<Integer, PartitionConfig>> configs = new HashMap<>();
     private final Map<Integer, Map<Integer, Ballot>> promises = new HashMap<>();
     private final Map<Integer, Map<Integer, PartitionConfig>> configsByWorker = new HashMap<>();
+    private final Map<Integer, Set<Ballot>> elected = new HashMap<>();
     private final Map<Long, ClusterMap> maps = new HashMap<>();
     private Optional<String> violation = Optional.empty();
 
@@ -53,8 +56,15 @@ public final class Invariants {
         }
     }
 
-    /** Invariant 1: two rows of a key with the same stamp are equal. */
+    /**
+     * Invariant 1: two rows of a key with the same stamp are equal.
+     *
+     * <p>Invariant 9: a new row has a ballot that a quorum has promised.
+     */
     void onRowSent(int partition, Bytes key, Row row) {
+        if (!elected.getOrDefault(partition, Set.of()).contains(row.stamp().ballot())) {
+            report("invariant 9: " + name(partition, key) + " " + row + " is sent before its ballot has won");
+        }
         Map<RowStamp, SentRow> stamps = rows.computeIfAbsent(new Register(partition, key), r -> new HashMap<>());
         SentRow before = stamps.putIfAbsent(row.stamp(), new SentRow(row));
         if (before != null && !before.row.equals(row)) {
@@ -199,6 +209,7 @@ public final class Invariants {
     /** Invariant 4: once a leader is elected under a config, the previous config can no longer form a quorum. */
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         recordConfig(partition, config);
+        elected.computeIfAbsent(partition, p -> new HashSet<>()).add(ballot);
         Map.Entry<Integer, PartitionConfig> before = configs.get(partition).lowerEntry(config.epoch());
         if (before == null) {
             return;

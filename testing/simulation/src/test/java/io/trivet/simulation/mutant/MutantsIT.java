@@ -22,7 +22,7 @@ final class MutantsIT {
                             "state = state.isPresent() ?", "if (true) throw new IllegalStateException(\"injected\");"));
 
     private static final int SEEDS = 100;
-    private static final int MAX_WATCH_SEEDS = 200;
+    private static final int MAX_QUICK_SEEDS = 200;
 
     private static Stream<String> violations(Mutant mutant, long seeds, RunOptions options) {
         Simulator simulator = mutant.load();
@@ -57,13 +57,25 @@ final class MutantsIT {
     }
 
     static Stream<Mutant> watchMutants() {
-        return Mutants.watch().stream().filter(mutant -> mutant.maxSeeds() <= MAX_WATCH_SEEDS);
+        return Mutants.watch().stream().filter(mutant -> mutant.maxSeeds() <= MAX_QUICK_SEEDS);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("watchMutants")
     void isCaughtByWatchers(Mutant mutant) {
         assertTrue(violations(mutant, mutant.maxSeeds(), RunOptions.DEFAULT.withWatchers())
+                .findAny()
+                .isPresent());
+    }
+
+    static Stream<Mutant> backupMutants() {
+        return Mutants.backup().stream().filter(mutant -> mutant.maxSeeds() <= MAX_QUICK_SEEDS);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("backupMutants")
+    void isCaughtByBackups(Mutant mutant) {
+        assertTrue(violations(mutant, mutant.maxSeeds(), RunOptions.DEFAULT.withBackups())
                 .findAny()
                 .isPresent());
     }

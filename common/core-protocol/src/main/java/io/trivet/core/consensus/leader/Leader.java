@@ -110,9 +110,13 @@ public final class Leader {
         return cache.get(PurgeWatermark.KEY).raiseWatermark(raise);
     }
 
-    /** The watermark is exempt from a pause, because running tasks of other keys may need it to finish. */
+    /**
+     * Running tasks may need the watermark to finish, so it is exempt from a pause until they have. After that, the
+     * ballot may be a new one that no replica has promised yet.
+     */
     boolean mayStartTask(Bytes key) {
-        return phase == Phase.LEADING || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY);
+        return phase == Phase.LEADING
+                || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY) && quiescence.runningTasks > 0;
     }
 
     /** Stops starting tasks and confirmations, and calls back when the running ones have finished. */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The observers of a leader's writes. The leader removes all of them when another leader may have written, so an
+ * The observers of a leader's writes. The leader removes all of them when another leader may have written. So an
  * observer that is still here has seen every change since it was added.
  */
 public final class WriteObservers {
