@@ -42,6 +42,7 @@ final class HttpSecurity {
     }
 
     private void registerMetrics() {
+        authentication.registerMetrics(metrics);
         metrics.gauge(
                 "oidc.provider.down",
                 "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0",

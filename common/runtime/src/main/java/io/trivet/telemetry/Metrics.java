@@ -3,12 +3,18 @@ package io.trivet.telemetry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -67,6 +73,17 @@ public final class Metrics {
                 .tags(labels)
                 .strongReference(true)
                 .register(registry);
+    }
+
+    /** Returns a function that replaces all series of a gauge. Its argument has a value for each list of labels. */
+    public Consumer<Map<List<String>, Long>> changingGauges(String name, String help) {
+        MultiGauge gauges = MultiGauge.builder(PREFIX + name).description(help).register(registry);
+        return values -> {
+            List<MultiGauge.Row<?>> rows = new ArrayList<>();
+            values.forEach(
+                    (labels, value) -> rows.add(MultiGauge.Row.of(Tags.of(labels.toArray(String[]::new)), value)));
+            gauges.register(rows, true);
+        };
     }
 
     public Timer timer(String name, String help, String... labels) {

@@ -1,9 +1,13 @@
 package io.trivet.telemetry;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class MetricsTest {
@@ -35,6 +39,15 @@ final class MetricsTest {
         source.set(8);
         assertScraped("trivet_takeovers_total{node=\"w1\"} 8.0");
         assertScraped("trivet_led{lane=\"0\",node=\"w1\"} 8.0");
+    }
+
+    @Test
+    void changingGaugesKeepOnlyTheNewestSeries() {
+        Consumer<Map<List<String>, Long>> gauges = metrics.changingGauges("expiry", "Expiry.");
+        gauges.accept(Map.of(List.of("user", "kept"), 1L, List.of("user", "revoked"), 2L));
+        gauges.accept(Map.of(List.of("user", "kept"), 3L));
+        assertScraped("trivet_expiry{node=\"w1\",user=\"kept\"} 3.0");
+        assertFalse(metrics.scrape().contains("revoked"));
     }
 
     @Test

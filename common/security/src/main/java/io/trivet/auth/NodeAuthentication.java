@@ -2,13 +2,17 @@ package io.trivet.auth;
 
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.settings.ReloadingFiles;
+import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,6 +26,7 @@ public final class NodeAuthentication {
     private final AuthSettings settings;
     private final Authenticator authenticator;
     private volatile Supplier<UserDirectory> users = () -> UserDirectory.EMPTY;
+    private volatile Consumer<Map<List<String>, Long>> tokenExpiry = times -> {};
 
     public NodeAuthentication(Vertx vertx, AuthSettings settings, Optional<TokenVerifier> verifier) {
         this.vertx = vertx;
@@ -37,6 +42,12 @@ public final class NodeAuthentication {
         return authenticator;
     }
 
+    /** Call this before {@link #start}. */
+    public void registerMetrics(Metrics metrics) {
+        tokenExpiry = metrics.changingGauges(
+                "token.expiry.timestamp.seconds", "Unix time at which a token in USERS_FILE expires");
+    }
+
     /**
      * Loads the users file and follows its changes. Fails with an {@link InvalidSettingsException} if the node must not
      * listen.
@@ -47,9 +58,26 @@ public final class NodeAuthentication {
                     return settings.usersFile().map(NodeAuthentication::load);
                 })
                 .map(loaded -> {
-                    loaded.ifPresent(file -> users = file.watch(vertx));
+                    loaded.ifPresent(this::follow);
                     return null;
                 });
+    }
+
+    private void follow(ReloadingFiles<UserDirectory> file) {
+        reportExpiry(file.get());
+        file.onChange(this::reportExpiry);
+        users = file.watch(vertx);
+    }
+
+    private void reportExpiry(UserDirectory directory) {
+        Map<List<String>, Long> times = new HashMap<>();
+        for (UserEntry entry : directory.entries()) {
+            for (StoredToken token : entry.tokens()) {
+                List<String> labels = List.of("user", entry.user().name(), "token_id", token.id());
+                times.put(labels, token.expires().getEpochSecond());
+            }
+        }
+        tokenExpiry.accept(times);
     }
 
     private static ReloadingFiles<UserDirectory> load(Path file) {
