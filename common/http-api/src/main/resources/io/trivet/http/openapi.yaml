@@ -1866,7 +1866,11 @@ components:
         partitions_led: { type: integer, description: The number of available partitions with a known leader }
         partitions_moving: { type: integer }
         progress: { $ref: '#/components/schemas/Progress' }
-        unavailable_because: { type: string, description: Names the unavailable partitions and the workers they need }
+        unavailable_because:
+          type: string
+          description: >-
+            Names what has no quorum, and the workers that it needs. If that is only the cluster map,
+            `progress.unavailable` is 0.
         workers: { $ref: '#/components/schemas/Counts' }
         answered_by: { type: string }
         active_controller: { type: string, description: The controller that currently manages the cluster map }

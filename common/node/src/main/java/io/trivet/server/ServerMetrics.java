@@ -14,8 +14,7 @@ import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.function.ToDoubleFunction;
 
 /** Registers the metrics that workers and controllers have in common. */
 public final class ServerMetrics {
@@ -55,23 +54,29 @@ public final class ServerMetrics {
     /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */
     static void registerPartitions(Metrics metrics, ClusterInfo cluster) {
         metrics.gauge(
+                "partitions",
+                "Partitions of the cluster",
+                cluster,
+                view -> countPartitions(
+                        view, health -> health.map().partitions().size()));
+        metrics.gauge(
                 "partitions.unavailable",
                 "Partitions without a majority of live replicas; this node answers 503 for their keys",
                 cluster,
-                view -> countPartitions(view, PartitionHealth::unavailable));
+                view -> countPartitions(view, health -> health.unavailable().count()));
         metrics.gauge(
                 "partitions.under.replicated",
                 "Partitions with fewer live replicas than configured",
                 cluster,
-                view -> countPartitions(view, PartitionHealth::underReplicated));
+                view -> countPartitions(view, health -> health.underReplicated().count()));
     }
 
-    private static long countPartitions(ClusterInfo cluster, Function<PartitionHealth, IntStream> selection) {
+    /** Returns NaN without a cluster map. Zero would hide an outage from the moment that the nodes restart. */
+    private static double countPartitions(ClusterInfo cluster, ToDoubleFunction<PartitionHealth> count) {
         return cluster.map()
                 .map(cluster::partitionHealth)
-                .map(selection)
-                .map(IntStream::count)
-                .orElse(0L);
+                .map(count::applyAsDouble)
+                .orElse(Double.NaN);
     }
 
     private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {

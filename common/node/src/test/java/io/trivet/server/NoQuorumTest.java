@@ -132,6 +132,12 @@ final class NoQuorumTest {
     }
 
     @Test
+    void aNodeThatHasNotJoinedDoesNotReportAHealthyCluster() {
+        String scrape = metrics.scrape();
+        assertTrue(scrape.contains("trivet_partitions_unavailable{node=\"c1\"} NaN"), scrape);
+    }
+
+    @Test
     void oneWorkerThatIsDownLeavesAQuorum() {
         startWorkers();
         workers.get(0).freeze(FOREVER);
