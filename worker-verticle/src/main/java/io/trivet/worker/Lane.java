@@ -195,6 +195,7 @@ final class Lane {
 
     void updateMap(ClusterMap newest) {
         map = Optional.of(newest);
+        environment.events().onNewMap(newest);
         replicas().ifPresent(replicas -> replicas.applyMap(newest));
     }
 

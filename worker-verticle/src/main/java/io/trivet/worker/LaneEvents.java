@@ -4,10 +4,14 @@ import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.worker.store.StoreException;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -22,6 +26,8 @@ final class LaneEvents implements ConsensusListener {
     private final Counters counters;
     private final ChangeFeed changeFeed;
     private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
+    private final Set<Integer> led = new HashSet<>();
+    private Optional<ClusterMap> map = Optional.empty();
     private String lastProblem = "";
 
     LaneEvents(Counters counters, ChangeFeed changeFeed, Consumer<StoreException> fatalErrorHandler) {
@@ -36,6 +42,10 @@ final class LaneEvents implements ConsensusListener {
 
     Map<Integer, Integer> syncedEpochs() {
         return Map.copyOf(syncedEpochs);
+    }
+
+    void onNewMap(ClusterMap newest) {
+        map = Optional.of(newest);
     }
 
     void onConnected(int lane) {
@@ -67,13 +77,22 @@ final class LaneEvents implements ConsensusListener {
 
     @Override
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
-        counters.leadershipsStarted().increment();
+        // A leader is elected again whenever it renews its ballot, as it does before a purge.
+        if (led.add(partition) && prefersAnotherLeader(partition, ballot.worker())) {
+            counters.failovers().increment();
+        }
         LOG.debug("Leading partition {} with ballot {}", partition, ballot);
+    }
+
+    private boolean prefersAnotherLeader(int partition, int leader) {
+        return partition != ClusterMap.MAP_PARTITION
+                && map.filter(known -> known.assignment(partition).preferredLeader() != leader)
+                        .isPresent();
     }
 
     @Override
     public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
-        counters.leadershipsEnded().increment();
+        led.remove(partition);
         syncedEpochs.remove(partition);
         changeFeed.onLeadershipEnded(partition);
         LOG.debug("Stopped leading partition {}: {}", partition, reason);
@@ -125,14 +144,9 @@ final class LaneEvents implements ConsensusListener {
     }
 
     /** Written on the lane's event loop, read from any thread. */
-    record Counters(
-            LongAdder leadershipsStarted,
-            LongAdder leadershipsEnded,
-            LongAdder rowsCommitted,
-            LongAdder rowsPurged,
-            LongAdder rowConflicts) {
+    record Counters(LongAdder failovers, LongAdder rowsCommitted, LongAdder rowsPurged, LongAdder rowConflicts) {
         Counters() {
-            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
         }
     }
 }

@@ -51,15 +51,9 @@ final class WorkerMetrics {
 
     private static void registerLeaders(Metrics metrics, LaneEvents.Counters counters, String[] label) {
         metrics.functionCounter(
-                "leaderships.started",
-                "Times that this worker became the leader of a partition",
-                counters.leadershipsStarted(),
-                LongAdder::sum,
-                label);
-        metrics.functionCounter(
-                "leaderships.ended",
-                "Times that this worker stopped leading a partition",
-                counters.leadershipsEnded(),
+                "failovers",
+                "Times that this worker became the leader of a partition in place of its preferred leader",
+                counters.failovers(),
                 LongAdder::sum,
                 label);
         metrics.functionCounter(
@@ -95,11 +89,11 @@ final class WorkerMetrics {
                 state,
                 storeStat(lane, PostgresStore.Stats::rows),
                 label);
-        metrics.gauge(
-                "store.last.commit.seconds",
-                "Duration of the last PostgreSQL commit, including the round trip",
+        metrics.functionCounter(
+                "store.commit.seconds",
+                "Time from sending until the commit, summed over the write statements since the last connect",
                 state,
-                storeStat(lane, stats -> stats.lastCommitMicros() / MICROS_PER_SECOND),
+                storeStat(lane, stats -> stats.totalCommitMicros() / MICROS_PER_SECOND),
                 label);
         metrics.gauge(
                 "store.waiting.writes",

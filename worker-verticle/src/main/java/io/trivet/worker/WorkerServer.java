@@ -87,6 +87,7 @@ final class WorkerServer implements LineageSource {
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
         WorkerMetrics.registerStoreUp(gateway.metrics(), () -> workerState);
+        settings.postgresDisk().ifPresent(directory -> DiskMetrics.start(vertx, gateway.metrics(), directory));
     }
 
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */

@@ -11,6 +11,8 @@ import io.trivet.settings.SettingType;
 import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  * @param server the settings that every node has
  * @param lanes the number of lanes, which users know as storage threads
  * @param identityToReset if the database has this identity, it is erased and gets a new identity
+ * @param postgresDisk a directory on the disk that holds the database
  */
 record WorkerSettings(
         ServerSettings server,
@@ -31,7 +34,8 @@ record WorkerSettings(
         int lanes,
         LaneEnvironment.Tuning tuning,
         ChangeFeed.Limits watchLimits,
-        Optional<UUID> identityToReset) {
+        Optional<UUID> identityToReset,
+        Optional<Path> postgresDisk) {
     private static final SettingType<UUID> IDENTITY = new SettingType<>("a UUID", UUID::fromString);
     private static final long RECONNECT_MILLIS = 250;
     private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
@@ -48,6 +52,11 @@ record WorkerSettings(
             "false",
             "Accepts a server with `fsync`, `full_page_writes` or `synchronous_commit` off, or with"
                     + " `zero_damaged_pages` on. Such a server can lose confirmed writes. Use it only for tests.");
+    private static final Setting<Optional<Path>> POSTGRES_DISK = Setting.optional(
+            "POSTGRES_DISK",
+            SettingType.PATH.where(Files::isDirectory, "an existing directory"),
+            "A directory on the disk that holds PostgreSQL's data, such as `/var/lib/postgresql`. If set, the worker's"
+                    + " metrics show how full that disk is. The worker does not read the directory.");
     private static final Setting<Integer> STORAGE_THREADS = Setting.of(
             "STORAGE_THREADS",
             SettingType.integer(1, 64),
@@ -104,6 +113,7 @@ record WorkerSettings(
 
     private static final List<Setting<?>> STORAGE = List.of(
             POSTGRES_ALLOW_DATA_LOSS,
+            POSTGRES_DISK,
             STORAGE_THREADS,
             STALL_LIMIT,
             PARTITION_CACHE_KEYS,
@@ -139,7 +149,8 @@ record WorkerSettings(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
-                configuration.get(NEW_IDENTITY));
+                configuration.get(NEW_IDENTITY),
+                configuration.get(POSTGRES_DISK));
     }
 
     private static ConsensusSettings consensus(Configuration configuration) {

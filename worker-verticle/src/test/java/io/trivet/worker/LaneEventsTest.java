@@ -14,9 +14,11 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangeFeed;
+import io.trivet.membership.MembershipSamples;
 import io.trivet.worker.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,11 +73,21 @@ final class LaneEventsTest {
     }
 
     @Test
-    void countsLeadershipsWithoutLoggingThem() {
-        events.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1)));
+    void countsFailoversButNotRenewalsOrPreferredLeaders() {
+        ClusterMap map = MembershipSamples.map(4);
+        events.onNewMap(map);
+        int preferred = map.assignment(3).preferredLeader();
+        events.onElected(3, Ballot.of(4, 1, preferred), map.config(3));
         events.onLeadershipEnded(3, BALLOT, "over");
-        assertEquals(1, counters.leadershipsStarted().sum());
-        assertEquals(1, counters.leadershipsEnded().sum());
+        assertEquals(0, counters.failovers().sum());
+
+        events.onElected(3, Ballot.of(4, 2, preferred + 1), map.config(3));
+        events.onElected(3, Ballot.of(4, 3, preferred + 1), map.config(3));
+        assertEquals(1, counters.failovers().sum());
+
+        events.onLeadershipEnded(3, BALLOT, "over");
+        events.onElected(3, Ballot.of(4, 4, preferred + 1), map.config(3));
+        assertEquals(2, counters.failovers().sum());
         assertEquals(List.of(), lines.list);
     }
 

@@ -164,17 +164,19 @@ final class CommitPipeline {
         private long writes;
         private long rows;
         private long lastMicros;
+        private long totalMicros;
 
         void record(FencedStatement.Load load, long nanos) {
             statements++;
             writes += load.writes();
             rows += load.rows();
             lastMicros = nanos / NANOS_PER_MICRO;
+            totalMicros += lastMicros;
         }
 
         PostgresStore.Stats stats(FencedStatement.Load waiting, int inFlight) {
             return new PostgresStore.Stats(
-                    statements, writes, rows, lastMicros, inFlight, waiting.writes(), waiting.bytes());
+                    statements, writes, rows, lastMicros, totalMicros, inFlight, waiting.writes(), waiting.bytes());
         }
     }
 }

@@ -296,6 +296,7 @@ public final class PostgresStore implements ReplicaStorage {
             long writes,
             long rows,
             long lastCommitMicros,
+            long totalCommitMicros,
 
             int inFlight,
             int waiting,

@@ -150,7 +150,9 @@ class CommitPipelineTest {
         long before = store.store().commitCount();
         together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(Waits::await);
         assertEquals(before + 3, store.store().commitCount());
-        assertEquals(600, store.store().stats().rows());
+        PostgresStore.Stats stats = store.store().stats();
+        assertEquals(600, stats.rows());
+        assertTrue(stats.totalCommitMicros() > stats.lastCommitMicros());
     }
 
     @Test
