@@ -1,10 +1,13 @@
-# Every node exports its metrics on /metrics, with its name in the label "node".
+# The Prometheus of compose.yaml. See docs/how-to/monitor.md.
 global:
   scrape_interval: 5s
   scrape_timeout: 4s
+  evaluation_interval: 15s
+
+rule_files: [alerts.yaml]
 
 scrape_configs:
   - job_name: trivet
-    # w5 exists only after you run "deploy/demo add".
+    # List exactly the nodes that should be running. After "deploy/demo add", add w5:8000.
     static_configs:
-      - targets: [c1:8000, w1:8000, w2:8000, w3:8000, w4:8000, w5:8000]
+      - targets: [c1:8000, w1:8000, w2:8000, w3:8000, w4:8000]

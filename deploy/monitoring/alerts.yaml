@@ -1,0 +1,163 @@
+# Prometheus' alerting rules for Trivet. docs/how-to/monitor.md says how to load them, and has the runbook.
+#
+# The name of each scrape job must contain "trivet". The labels "cluster", "namespace" and "job" tell clusters apart;
+# one of them is enough. After a change, run: promtool test rules alerts-test.yaml
+groups:
+  - name: trivet
+    rules:
+      - alert: TrivetClusterUnreachable
+        expr: max by (cluster, namespace, job) (up{job=~".*trivet.*"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus cannot scrape any node of the cluster.
+          runbook: docs/how-to/monitor.md#trivetclusterunreachable
+
+      # A node without a cluster map reports NaN. "max" returns NaN only if all nodes do, and NaN is not 0.
+      - alert: TrivetNoQuorum
+        expr: max by (cluster, namespace, job) (trivet_partitions_unavailable) != 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ if lt 0.0 $value }}{{ $value }} partitions have no quorum, so their keys cannot be read or written.
+            {{- else }}No node has the cluster map, so no key can be read or written.{{ end }}
+          runbook: docs/how-to/monitor.md#trivetnoquorum
+
+      # The cluster gets time to repair itself: REPLACE_AFTER, and 10 minutes to copy the replicas.
+      - alert: TrivetUnderReplicated
+        expr: max by (cluster, namespace, job) (trivet_partitions_under_replicated) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} partitions have fewer live replicas than configured.'
+          runbook: docs/how-to/monitor.md#trivetunderreplicated
+
+      - alert: TrivetNodeDown
+        expr: up{job=~".*trivet.*"} == 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: Prometheus cannot scrape the node at {{ $labels.instance }}.
+          runbook: docs/how-to/monitor.md#trivetnodedown
+
+      - alert: TrivetNodeNotJoined
+        expr: trivet_map_version == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} is running, but has not found its cluster.'
+          runbook: docs/how-to/monitor.md#trivetnodenotjoined
+
+      - alert: TrivetNetworkBroken
+        expr: trivet_cluster_relayed_nodes > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} reaches some nodes only through a third node.'
+          runbook: docs/how-to/monitor.md#trivetnetworkbroken
+
+      - alert: TrivetDatabaseDown
+        expr: trivet_store_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} cannot use its PostgreSQL.'
+          runbook: docs/how-to/monitor.md#trivetdatabasedown
+
+      - alert: TrivetDatabaseSlow
+        expr: |
+          sum by (cluster, namespace, job, node) (rate(trivet_store_commit_seconds_total[5m]))
+          / sum by (cluster, namespace, job, node) (rate(trivet_store_statements_total[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A commit of {{ $labels.node }} takes {{ $value | humanizeDuration }} on average.
+          runbook: docs/how-to/monitor.md#trivetdatabaseslow
+
+      # Only workers with the setting POSTGRES_DISK have these metrics.
+      - alert: TrivetDiskNearlyFull
+        expr: trivet_disk_free_bytes / trivet_disk_size_bytes < 0.15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Only {{ $value | humanizePercentage }} of the disk of {{ $labels.node }} is free.
+          runbook: docs/how-to/monitor.md#trivetdisknearlyfull
+
+      - alert: TrivetConflictingRows
+        expr: sum by (cluster, namespace, job, node) (trivet_rows_conflicting_total) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.node }} has found damaged data, and has stopped serving a partition.'
+          runbook: docs/how-to/monitor.md#trivetconflictingrows
+
+      # Restarting each worker once moves each partition about once.
+      - alert: TrivetFailoverStorm
+        expr: |
+          sum by (cluster, namespace, job) (increase(trivet_failovers_total[30m]))
+          > 2 * max by (cluster, namespace, job) (trivet_partitions)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Partitions have failed over {{ $value | printf "%.0f" }} times in 30 minutes.
+          runbook: docs/how-to/monitor.md#trivetfailoverstorm
+
+      - alert: TrivetOverloaded
+        expr: |
+          sum by (cluster, namespace, job, node) (rate(trivet_http_refused_total[5m]))
+          / sum by (cluster, namespace, job, node) (rate(trivet_http_requests_seconds_count[5m])) > 0.01
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} is overloaded and rejects {{ $value | humanizePercentage }} of its requests.'
+          runbook: docs/how-to/monitor.md#trivetoverloaded
+
+      # A write without a quorum gets 504 or 503, so both count.
+      - alert: TrivetRequestsFailing
+        expr: |
+          sum by (cluster, namespace, job) (
+            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics", status=~"5.."}[5m]))
+          / sum by (cluster, namespace, job) (
+            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics"}[5m])) > 0.05
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of the requests fail with a status of 500 or above.'
+          runbook: docs/how-to/monitor.md#trivetrequestsfailing
+
+      - alert: TrivetCertificateExpiring
+        expr: (trivet_certificate_expiry_timestamp_seconds - time()) / 86400 < 14
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The {{ $labels.kind }} certificate in {{ $labels.setting }} of {{ $labels.node }}
+            {{ if lt 0.0 $value }}expires in {{ $value | printf "%.1f" }} days{{ else }}has expired{{ end }}.
+          runbook: docs/how-to/monitor.md#trivetcertificateexpiring
+
+      - alert: TrivetTokenExpiring
+        expr: |
+          (min by (cluster, namespace, job, user, token_id) (trivet_token_expiry_timestamp_seconds) - time())
+          / 86400 < 14
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The token {{ $labels.token_id }} of the user {{ $labels.user }}
+            {{ if lt 0.0 $value }}expires in {{ $value | printf "%.1f" }} days{{ else }}has expired{{ end }}.
+          runbook: docs/how-to/monitor.md#trivettokenexpiring
+
+      # Only one node learns of a backup, and forgets it at a restart, so the rule looks at the history of all nodes.
+      # The part before "unless" selects the clusters that exist now and also existed 26 hours ago.
+      - alert: TrivetBackupTooOld
+        expr: |
+          group by (cluster, namespace, job) (trivet_backup_last_success_timestamp_seconds)
+          and group by (cluster, namespace, job) (
+            last_over_time(trivet_backup_last_success_timestamp_seconds[1d] offset 26h))
+          unless max by (cluster, namespace, job) (
+            max_over_time(trivet_backup_last_success_timestamp_seconds[26h])) > time() - 26 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: No backup has succeeded for 26 hours.
+          runbook: docs/how-to/monitor.md#trivetbackuptooold
