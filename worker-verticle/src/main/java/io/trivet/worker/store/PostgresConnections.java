@@ -53,7 +53,9 @@ final class PostgresConnections {
                 // One extra slot, so that closing does not wait for responses that may never arrive.
                 .setPipeliningLimit(pipelined + 1);
         PostgresLoginAttempt attempt = new PostgresLoginAttempt(options);
-        Future<PgConnection> opening = attempt.connect(context.vertx()).compose(PostgresConnections::disableTimeouts);
+        Future<PgConnection> opening = attempt.connect(context.vertx())
+                .recover(PoolerCheck::explainRefusal)
+                .compose(PostgresConnections::prepareSession);
         long limit = context.settings().connectTimeoutMillis();
         return opening.timeout(limit, TimeUnit.MILLISECONDS)
                 // Close a connection that opens after the timeout.
@@ -63,8 +65,11 @@ final class PostgresConnections {
                         Future.failedFuture(StoreException.unreachable(server, cause, attempt.explain(cause))));
     }
 
-    private static Future<PgConnection> disableTimeouts(PgConnection connection) {
-        return connection.query(NO_TIMEOUTS).execute().map(connection).onFailure(cause -> close(connection));
+    private static Future<PgConnection> prepareSession(PgConnection connection) {
+        return PoolerCheck.requireDirect(connection)
+                .compose(direct -> connection.query(NO_TIMEOUTS).execute())
+                .map(connection)
+                .onFailure(cause -> close(connection));
     }
 
     /** An error outside a statement closes the connection, and the close handler reports that. */

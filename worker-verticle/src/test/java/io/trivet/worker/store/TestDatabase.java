@@ -148,8 +148,11 @@ final class TestDatabase implements AutoCloseable {
     }
 
     WorkerRun start(PgConnectOptions options) {
-        WorkerRun process = new WorkerRun(newLoop(), options, StoreSettings.DEFAULT, LANES);
-        return Waits.await(process.start(Optional.empty()));
+        return Waits.await(starting(options));
+    }
+
+    Future<WorkerRun> starting(PgConnectOptions options) {
+        return new WorkerRun(newLoop(), options, StoreSettings.DEFAULT, LANES).start(Optional.empty());
     }
 
     private StoreTestLoop newLoop() {
