@@ -12,6 +12,7 @@ import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
 import io.trivet.server.ServerStartup;
 import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.StoreContext;
@@ -86,6 +87,8 @@ final class WorkerServer implements LineageSource {
                 this::prepareShutdown);
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
+        gateway.doctor().includePostgres(this::postgresFacts);
+        membership.onHeartbeat((node, heartbeat) -> gateway.doctor().warnIfServerIsShared(node));
         WorkerMetrics.registerStoreUp(gateway.metrics(), () -> workerState);
     }
 
@@ -267,6 +270,12 @@ final class WorkerServer implements LineageSource {
             exit.databaseTakenOver("another process is serving from the database or from a copy");
         }
         state.recordLineage(lineage);
+    }
+
+    private Future<Postgres> postgresFacts() {
+        return database.map(WorkerDatabase::facts)
+                .orElseGet(
+                        () -> Future.failedFuture(lastOpenError.isEmpty() ? "the worker is starting" : lastOpenError));
     }
 
     private Optional<String> storeProblem() {

@@ -168,6 +168,7 @@ final class ApiRoutes {
         status(Privilege.ROUTING, "/v1/routing", request -> routing.table());
         withoutToken("/openapi.yaml", probes::openApi);
         status(Privilege.MONITOR, "/metrics", request -> probes.metrics());
+        router.add(Route.of(GET, "/v1/diagnosis", Kind.STATUS, Privilege.MONITOR, request -> probes.diagnosis()));
         status(Privilege.ROUTING, "/v1/whoami", probes::whoAmI);
     }
 

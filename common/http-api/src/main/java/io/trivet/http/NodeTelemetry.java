@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -11,19 +13,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** Connects the HTTP API to this node's health checks and metrics. */
+/** Connects the HTTP API to this node's health checks, diagnosis and metrics. */
 public final class NodeTelemetry implements TelemetrySource {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
     private final HealthCheckRegistry health;
     private final Metrics metrics;
+    private final Supplier<Future<JsonObject>> diagnosis;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
     private final Queue<LongSupplier> sources = new ConcurrentLinkedQueue<>();
 
-    public NodeTelemetry(HealthCheckRegistry health, Metrics metrics) {
+    public NodeTelemetry(HealthCheckRegistry health, Metrics metrics, Supplier<Future<JsonObject>> diagnosis) {
         this.health = health;
         this.metrics = metrics;
+        this.diagnosis = diagnosis;
     }
 
     private record RequestLabels(String route, String method, int status) {}
@@ -36,6 +41,11 @@ public final class NodeTelemetry implements TelemetrySource {
     @Override
     public Report ready() {
         return report(health.readiness());
+    }
+
+    @Override
+    public Future<JsonObject> diagnose() {
+        return diagnosis.get();
     }
 
     @Override

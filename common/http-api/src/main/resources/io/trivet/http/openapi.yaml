@@ -735,6 +735,33 @@ paths:
                     version: 1.0.0-SNAPSHOT
                     map_version: 3
         '503': { $ref: '#/components/responses/NotDone' }
+  /v1/diagnosis:
+    get:
+      tags: [cluster]
+      operationId: diagnosis
+      summary: Check the cluster
+      description: >-
+        The node asks all other nodes for their facts, and waits up to 2 s for them. It reuses its result for 1 s.
+        The status is 200 even if a check fails.
+      responses:
+        '200':
+          description: The result of each check
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Diagnosis' }
+              example:
+                status: warning
+                answered_by: c1
+                checks:
+                  - name: postgres-checksums
+                    status: warning
+                    summary: Data checksums are off on w1.
+                    findings:
+                      - status: warning
+                        what: Data checksums are off on w1.
+                        why: Damage on the disk goes unnoticed, so clients may get wrong values.
+                        fix: Stop PostgreSQL, run "pg_checksums --enable" and start it again, one server at a time.
+                round_trip_micros: { c1: { w1: 410 }, w1: { c1: 380 } }
   /v1/workers:
     get:
       tags: [cluster]
@@ -1874,6 +1901,35 @@ components:
           type: integer
           description: The cluster map created by the last `/v1/recover`; absent if there was none
         nodes: { type: array, items: { $ref: '#/components/schemas/Node' } }
+    Diagnosis:
+      type: object
+      required: [status, answered_by, checks, round_trip_micros]
+      properties:
+        status: { type: string, enum: [ok, warning, problem], description: The worst status of all checks }
+        answered_by: { type: string }
+        checks:
+          type: array
+          items:
+            type: object
+            required: [name, status, summary, findings]
+            properties:
+              name: { type: string }
+              status: { type: string, enum: [ok, warning, problem, skipped] }
+              summary: { type: string }
+              findings:
+                type: array
+                items:
+                  type: object
+                  required: [status, what, why, fix]
+                  properties:
+                    status: { type: string, enum: [warning, problem] }
+                    what: { type: string }
+                    why: { type: string }
+                    fix: { type: string }
+        round_trip_micros:
+          type: object
+          description: The fastest of five round trips, by the names of the sender and the receiver
+          additionalProperties: { type: object, additionalProperties: { type: integer } }
     Partitions:
       type: object
       required: [map_version, partitions]

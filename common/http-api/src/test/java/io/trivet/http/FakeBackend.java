@@ -12,6 +12,7 @@ import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,11 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     @Override
     public Report ready() {
         return new Report(List.of(new Check(readinessCheck, ready, ready ? "" : "No map has been seen yet.")));
+    }
+
+    @Override
+    public Future<JsonObject> diagnose() {
+        return Future.succeededFuture(JsonObject.of("status", "ok"));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.trivet.http.backend.TelemetrySource.Check;
 import io.trivet.http.backend.TelemetrySource.Report;
 import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the metrics and health checks that the HTTP API exposes. */
 class NodeTelemetryTest {
     private final HealthCheckRegistry health = new HealthCheckRegistry();
-    private final NodeTelemetry telemetry = new NodeTelemetry(health, new Metrics("w1"));
+    private final NodeTelemetry telemetry = new NodeTelemetry(health, new Metrics("w1"), Future::succeededFuture);
 
     @Test
     void requestsAreCountedByRouteAndOutcome() {

@@ -76,6 +76,7 @@ final class RoutePermissionsTest {
             ANY_USER GET /mapping?key={key}
             ANY_USER GET /map?key={key}
             ANY_USER GET /v1/whoami
+            MONITOR GET /v1/diagnosis
             MONITOR GET /status
             MONITOR GET /metrics
             ADMIN POST /v1/workers/{id}/drain

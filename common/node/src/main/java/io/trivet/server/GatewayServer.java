@@ -2,6 +2,7 @@ package io.trivet.server;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.doctor.Doctor;
 import io.trivet.http.HttpResources;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.ReadinessMonitor;
@@ -14,6 +15,9 @@ import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -21,6 +25,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +64,7 @@ public final class GatewayServer {
     private final Metrics metrics;
     private final HttpSecurity security;
     private final GatewayLoop.Node shared;
+    private final Doctor doctor;
     private final GatewayLoop mainLoop;
     private final Supplier<Future<Void>> handOver;
     private final int freePortId = FREE_PORT_IDS.incrementAndGet();
@@ -88,10 +94,17 @@ public final class GatewayServer {
         this.handOver = handOver;
         this.metrics = new Metrics(settings.name());
         this.endpoint = membership.openEndpoint(
-                lineages::senderState, new NodeRpcHandler(membership.maps(), lineages, commandHandler));
+                lineages::senderState,
+                new NodeRpcHandler(membership.maps(), lineages, commandHandler, this::answerDoctor));
         this.availability = new LostWorkerDetector(membership.nodeList(), membership.scheduler(), settings.detection());
         this.security = new HttpSecurity(vertx, membership.scheduler(), settings, metrics);
         this.shared = createShared();
+        this.doctor = new Doctor(
+                endpoint,
+                membership.scheduler(),
+                membership.nodeList(),
+                shared.cluster(),
+                membership.relays()::isRelayed);
         this.mainLoop = new GatewayLoop(vertx, shared, membership.scheduler(), endpoint);
         shared.loops().add(mainLoop);
         mainLoop.followCluster(Runnable::run);
@@ -106,7 +119,7 @@ public final class GatewayServer {
     private GatewayLoop.Node createShared() {
         ClusterStateView cluster =
                 new ClusterStateView(membership.nodeList(), membership.maps(), availability, settings.name(), role());
-        TelemetrySource telemetry = new NodeTelemetry(health, metrics);
+        TelemetrySource telemetry = new NodeTelemetry(health, metrics, this::diagnose);
         HttpResources http = new HttpResources(
                 settings.api(), security.authenticator(), security.auditor(), endpoint.memory(), loopCount());
         http.start(vertx, cluster, telemetry);
@@ -127,14 +140,25 @@ public final class GatewayServer {
      * may call this, and gets the result there.
      */
     private Future<Void> leave() {
-        Promise<Void> result = Promise.promise();
-        runOnMainLoop(() -> Future.succeededFuture()
-                .compose(onMainLoop -> {
-                    Future<Void> handedOver = handOver.get();
-                    leaving = !handedOver.failed();
-                    return handedOver.onFailure(refused -> leaving = false);
-                })
-                .onComplete(result));
+        return callOnMainLoop(() -> {
+            Future<Void> handedOver = handOver.get();
+            leaving = !handedOver.failed();
+            return handedOver.onFailure(refused -> leaving = false);
+        });
+    }
+
+    private Future<JsonObject> diagnose() {
+        return callOnMainLoop(doctor::diagnose);
+    }
+
+    private Future<RpcResponse> answerDoctor(MessageBatch.Sender from, RpcRequest request) {
+        return doctor.answer(request);
+    }
+
+    private <T> Future<T> callOnMainLoop(Supplier<Future<T>> task) {
+        Promise<T> result = Promise.promise();
+        runOnMainLoop(
+                () -> Future.succeededFuture().compose(onMainLoop -> task.get()).onComplete(result));
         // A future with the caller's context also runs the caller's timeout on that loop.
         return Future.fromCompletionStage(result.future().toCompletionStage(), vertx.getOrCreateContext());
     }
@@ -245,6 +269,10 @@ public final class GatewayServer {
 
     public RpcEndpoint endpoint() {
         return endpoint;
+    }
+
+    public Doctor doctor() {
+        return doctor;
     }
 
     public LostWorkerDetector availability() {

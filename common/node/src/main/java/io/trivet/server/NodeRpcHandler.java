@@ -7,16 +7,19 @@ import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
 
-/** Handles the requests to a node's main endpoint: the newest map, database lineages, admin commands and pings. */
+/** Handles the requests to a node's main endpoint: the newest map, lineages, admin commands, facts and pings. */
 final class NodeRpcHandler implements RpcHandler {
     private final ClusterMapTracker maps;
     private final LineageSource lineages;
     private final AdminCommandHandler commandHandler;
+    private final RpcHandler doctor;
 
-    NodeRpcHandler(ClusterMapTracker maps, LineageSource lineages, AdminCommandHandler commandHandler) {
+    NodeRpcHandler(
+            ClusterMapTracker maps, LineageSource lineages, AdminCommandHandler commandHandler, RpcHandler doctor) {
         this.maps = maps;
         this.lineages = lineages;
         this.commandHandler = commandHandler;
+        this.doctor = doctor;
     }
 
     /** For the endpoint of a gateway that only sends requests. */
@@ -38,6 +41,8 @@ final class NodeRpcHandler implements RpcHandler {
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
         if (request instanceof RpcRequest.GetMap) {
             return Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
+        } else if (request instanceof RpcRequest.GetFacts || request instanceof RpcRequest.GetClock) {
+            return doctor.handle(from, request);
         } else if (request instanceof RpcRequest.GetLineage getLineage) {
             return lineages.latestLineage(getLineage.identity()).map(RpcResponse.Lineage::new);
         } else if (request instanceof RpcRequest.DeclareLost declareLost) {

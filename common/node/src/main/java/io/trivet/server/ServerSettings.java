@@ -4,6 +4,7 @@ import io.trivet.audit.AuditSettings;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.OidcSettings;
 import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.settings.Configuration;
@@ -34,7 +35,7 @@ public record ServerSettings(
     private static final Setting<String> ZONE = Setting.of(
             "ZONE",
             SettingType.NAME,
-            "default",
+            NodeStatus.Node.DEFAULT_ZONE,
             "The failure domain of this node, such as a rack. The replicas of a key are spread over the zones.");
     private static final Setting<Logging.Format> LOG_FORMAT = Setting.of(
             "LOG_FORMAT",

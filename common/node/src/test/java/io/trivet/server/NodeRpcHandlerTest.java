@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class NodeRpcHandlerTest {
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final StubLineages lineages = new StubLineages();
-    private final NodeRpcHandler handler = new NodeRpcHandler(maps, lineages, AdminCommandHandler::rejectAll);
+    private final NodeRpcHandler handler = new NodeRpcHandler(
+            maps, lineages, AdminCommandHandler::rejectAll, (from, request) -> Future.failedFuture("no doctor"));
     private final MessageBatch.Sender sender = new MessageBatch.Sender(
             "sender", new MessageBatch.SenderState(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
 

@@ -6,9 +6,12 @@ import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks that a PostgreSQL server has a supported version, commits durably and has free disk space. */
 final class PostgresServerCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresServerCheck.class);
     private static final int OLDEST = 14;
     private static final int NEWEST_TESTED = 18;
     private static final int PER_MAJOR = 10_000;
@@ -71,7 +74,11 @@ final class PostgresServerCheck {
         return unsafeSettings;
     }
 
-    private static List<String> unsafeSettings(Row settings) {
+    static boolean isTested(Row settings) {
+        return settings.getInteger("version") / PER_MAJOR <= NEWEST_TESTED;
+    }
+
+    static List<String> unsafeSettings(Row settings) {
         List<String> unsafeSettings = new ArrayList<>();
         for (String setting : List.of("fsync", "full_page_writes", "synchronous_commit")) {
             if (settings.getString(setting).equals("off")) {
@@ -82,6 +89,16 @@ final class PostgresServerCheck {
             unsafeSettings.add("zero_damaged_pages is on");
         }
         return unsafeSettings;
+    }
+
+    static Future<Void> warnWithoutChecksums(PgConnection connection) {
+        return connection.query("show data_checksums").execute().map(found -> {
+            if (found.iterator().next().getString(0).equals("off")) {
+                LOG.warn("PostgreSQL's data checksums are off, so damage on the disk goes unnoticed."
+                        + " Stop PostgreSQL and run \"pg_checksums --enable\", one server at a time.");
+            }
+            return null;
+        });
     }
 
     /** On a full disk, a lane would connect, take leaderships and lose them again in an endless loop. */

@@ -2,6 +2,7 @@ package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.transport.message.NodeFacts.Postgres;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.security.SecureRandom;
@@ -25,6 +26,7 @@ public final class WorkerDatabase {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDatabase.class);
     private static final long RELOCK_MILLIS = 1_000;
     private static final long SIZE_TIMEOUT_SECONDS = 5;
+    private static final long FACTS_TIMEOUT_SECONDS = 1;
     private static final long START_TIMEOUT_SECONDS = 60;
     private static final String SIZE = """
             select case when reltuples < 10000
@@ -37,6 +39,7 @@ public final class WorkerDatabase {
     private final Listener listener;
     private final StartState startState;
     private Optional<PgConnection> lockConnection;
+    private Future<Postgres> lastFacts = Future.succeededFuture();
     private boolean closed;
 
     private WorkerDatabase(
@@ -68,6 +71,7 @@ public final class WorkerDatabase {
         return PostgresServerCheck.requireDurability(
                         connection, context.settings().allowDataLoss())
                 .onSuccess(WorkerDatabase::warn)
+                .compose(checked -> PostgresServerCheck.warnWithoutChecksums(connection))
                 .compose(checked -> OldSessionTerminator.seizeLock(connection))
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
@@ -107,6 +111,17 @@ public final class WorkerDatabase {
                 .map(found -> found.iterator().next())
                 .map(row -> new Size(row.getLong("rows"), row.getLong("bytes")))
                 .recover(StoreException::failedFuture);
+    }
+
+    /** Fails at once while an earlier query hangs, so that queries cannot pile up. */
+    public Future<Postgres> facts() {
+        if (!lastFacts.isComplete()) {
+            return Future.failedFuture(StoreException.timedOut(FACTS_TIMEOUT_SECONDS));
+        }
+        lastFacts = lockConnection
+                .map(PostgresFactsQuery::read)
+                .orElseGet(() -> Future.failedFuture(StoreException.closed()));
+        return lastFacts.timeout(FACTS_TIMEOUT_SECONDS, TimeUnit.SECONDS).recover(StoreException::failedFuture);
     }
 
     public Future<Void> close() {

@@ -31,6 +31,8 @@ public final class RpcCodec {
     private static final int RUN_COMMAND = 10;
     private static final int POLL_CHANGES = 11;
     private static final int DECLARE_LOST = 12;
+    private static final int GET_FACTS = 40;
+    private static final int GET_CLOCK = 41;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -43,6 +45,8 @@ public final class RpcCodec {
     private static final int FAILED = 7;
     private static final int COMMAND_RESULT = 8;
     private static final int POLLED_CHANGES = 9;
+    private static final int FACTS = 40;
+    private static final int CLOCK = 41;
 
     private static final int MIN_LISTED_KEY_BYTES = 16;
     private static final List<Status> STATUSES =
@@ -101,6 +105,10 @@ public final class RpcCodec {
             out.writeBytes(listing.after());
             out.writeVarint(listing.limit());
             out.writeBoolean(listing.includeValues());
+        } else if (request instanceof RpcRequest.GetFacts) {
+            out.writeByte(GET_FACTS);
+        } else if (request instanceof RpcRequest.GetClock) {
+            out.writeByte(GET_CLOCK);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
             out.writeByte(GET_STORED_ROW);
             out.writePartition(stored.partition());
@@ -121,6 +129,8 @@ public final class RpcCodec {
             case TO_REPLICA -> new RpcRequest.ToReplica(ReplicaMessageCodec.readRequest(in));
             case EXECUTE -> new RpcRequest.Execute(OperationCodec.readRequest(in));
             case GET_MAP -> new RpcRequest.GetMap();
+            case GET_FACTS -> new RpcRequest.GetFacts();
+            case GET_CLOCK -> new RpcRequest.GetClock();
             case GET_LINEAGE -> new RpcRequest.GetLineage(in.readUuid());
             case DECLARE_LOST -> new RpcRequest.DeclareLost(in.readUuid(), in.readList(16, ByteReader::readUuid));
             case TAKE_LEADERSHIP -> new RpcRequest.TakeLeadership(in.readPartition());
@@ -160,6 +170,12 @@ public final class RpcCodec {
         } else if (response instanceof RpcResponse.Lineage lineage) {
             out.writeByte(LINEAGE);
             out.writeOptional(lineage.lineage(), HeartbeatCodec::writeLineage);
+        } else if (response instanceof RpcResponse.Facts facts) {
+            out.writeByte(FACTS);
+            NodeFactsCodec.write(out, facts.facts());
+        } else if (response instanceof RpcResponse.Clock clock) {
+            out.writeByte(CLOCK);
+            out.writeFixed(clock.wallClockMillis());
         } else if (response instanceof RpcResponse.KeyPage page) {
             out.writeByte(KEY_PAGE);
             out.writeList(page.items(), RpcCodec::writeListedKey);
@@ -189,6 +205,8 @@ public final class RpcCodec {
             case NEWEST_MAP ->
                 new RpcResponse.NewestMap(in.readOptional(each -> ClusterMapCodec.decode(each.readByteArray())));
             case LINEAGE -> new RpcResponse.Lineage(in.readOptional(HeartbeatCodec::readLineage));
+            case FACTS -> new RpcResponse.Facts(NodeFactsCodec.read(in));
+            case CLOCK -> new RpcResponse.Clock(in.readFixedLong());
             case OK -> new RpcResponse.Ok();
             case KEY_PAGE ->
                 new RpcResponse.KeyPage(

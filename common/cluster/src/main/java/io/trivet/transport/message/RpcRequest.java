@@ -193,6 +193,21 @@ public sealed interface RpcRequest {
         }
     }
 
+    /** Asks for the receiver's part of a diagnosis. The receiver needs up to a second to measure it. */
+    record GetFacts() implements RpcRequest {
+        @Override
+        public boolean isAnsweredBy(RpcResponse response) {
+            return response instanceof RpcResponse.Facts;
+        }
+    }
+
+    record GetClock() implements RpcRequest {
+        @Override
+        public boolean isAnsweredBy(RpcResponse response) {
+            return response instanceof RpcResponse.Clock;
+        }
+    }
+
     record Ping() implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {

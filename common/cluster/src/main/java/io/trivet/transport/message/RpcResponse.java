@@ -22,6 +22,10 @@ public sealed interface RpcResponse {
 
     record Lineage(Optional<DatabaseLineage> lineage) implements RpcResponse {}
 
+    record Facts(NodeFacts facts) implements RpcResponse {}
+
+    record Clock(long wallClockMillis) implements RpcResponse {}
+
     record Ok() implements RpcResponse {}
 
     /**

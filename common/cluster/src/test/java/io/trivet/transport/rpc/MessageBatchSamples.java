@@ -12,6 +12,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
+import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.ProtocolSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -32,6 +33,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.ToReplica(oneOf(replicaRequests())),
                 () -> new RpcRequest.Execute(operationRequest()),
                 RpcRequest.GetMap::new,
+                RpcRequest.GetFacts::new,
+                RpcRequest.GetClock::new,
                 () -> new RpcRequest.GetLineage(uuid()),
                 () -> new RpcRequest.DeclareLost(uuid(), listOf(3, this::uuid)),
                 () -> new RpcRequest.TakeLeadership(partition()),
@@ -51,6 +54,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Executed(operationOutcome()),
                 () -> new RpcResponse.NewestMap(optional(this::map)),
                 () -> new RpcResponse.Lineage(optional(this::lineage)),
+                () -> new RpcResponse.Facts(new NodeFacts(listOf(3, this::link), optional(this::postgres), text())),
+                () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
                 () -> new RpcResponse.KeyPage(
                         listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
@@ -58,6 +63,21 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),
                 () -> new RpcResponse.Failed(text()));
+    }
+
+    private NodeFacts.Link link() {
+        return new NodeFacts.Link(text(), number(), random.nextBoolean(), random.nextLong());
+    }
+
+    private NodeFacts.Postgres postgres() {
+        return new NodeFacts.Postgres(
+                text(),
+                text(),
+                random.nextBoolean(),
+                new NodeFacts.Settings(listOf(3, this::text), random.nextBoolean(), random.nextBoolean(), natural()),
+                natural(),
+                number(),
+                optional(() -> new NodeFacts.OpenTransaction(text(), number(), number())));
     }
 
     private ChangePoll poll() {

@@ -23,7 +23,10 @@ public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeat
      * @param url the address of its HTTP API; empty if unknown
      * @param version the software version; empty if unknown
      */
-    public record Node(String name, OptionalInt number, String url, String zone, String version) {}
+    public record Node(String name, OptionalInt number, String url, String zone, String version) {
+        /** The zone of a node without the setting {@code ZONE}. */
+        public static final String DEFAULT_ZONE = "default";
+    }
 
     /**
      * The figures from a node's last heartbeat.

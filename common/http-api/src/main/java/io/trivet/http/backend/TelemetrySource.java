@@ -1,15 +1,20 @@
 package io.trivet.http.backend;
 
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Supplies health checks and metrics to the HTTP API. */
+/** Supplies health checks, the diagnosis and metrics to the HTTP API. */
 public interface TelemetrySource {
     /** Runs the liveness checks. A node that fails them should be restarted. */
     Report live();
 
     /** Runs the readiness checks. A node that fails them cannot serve requests. */
     Report ready();
+
+    /** Checks the whole cluster within about two seconds. Callers share the result, and must not change it. */
+    Future<JsonObject> diagnose();
 
     /** Returns all metrics in the Prometheus text format. */
     String scrape();

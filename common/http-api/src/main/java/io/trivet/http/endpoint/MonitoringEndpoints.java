@@ -5,11 +5,12 @@ import io.trivet.auth.UsersJson;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** Serves the liveness and readiness probes, the metrics, the OpenAPI document and the caller's permissions. */
+/** Serves the health probes, the diagnosis, the metrics, the OpenAPI document and the caller's permissions. */
 public final class MonitoringEndpoints {
     private final TelemetrySource telemetry;
     private final byte[] openApi;
@@ -25,6 +26,10 @@ public final class MonitoringEndpoints {
 
     public ApiResponse ready() {
         return toResponse(telemetry.ready());
+    }
+
+    public Future<ApiResponse> diagnosis() {
+        return telemetry.diagnose().map(diagnosis -> ApiResponse.json(200, diagnosis));
     }
 
     public ApiResponse metrics() {

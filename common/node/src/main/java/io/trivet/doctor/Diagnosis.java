@@ -1,0 +1,56 @@
+package io.trivet.doctor;
+
+import io.trivet.doctor.CheckResult.Status;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+
+/** Runs all checks. The result depends only on the examination. */
+record Diagnosis(Examination found) {
+    List<CheckResult> checks() {
+        NodeChecks nodes = new NodeChecks(found);
+        NetworkChecks network = new NetworkChecks(found);
+        ReplicaChecks replicas = new ReplicaChecks(found);
+        PostgresChecks postgres = new PostgresChecks(found);
+        return List.of(
+                nodes.nodes(),
+                nodes.databases(),
+                nodes.controller(),
+                replicas.partitions(),
+                network.network(),
+                network.clocks(),
+                nodes.versions(),
+                replicas.zones(),
+                replicas.sharedServers(),
+                postgres.versions(),
+                postgres.settings(),
+                postgres.checksums(),
+                postgres.longTransactions());
+    }
+
+    JsonObject toJson() {
+        List<CheckResult> checks = checks();
+        Status worst = checks.stream()
+                .map(CheckResult::status)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return new JsonObject()
+                .put("status", worst.json())
+                .put("answered_by", found.self())
+                .put(
+                        "checks",
+                        new JsonArray(checks.stream().map(CheckResult::toJson).toList()))
+                .put("round_trip_micros", roundTrips());
+    }
+
+    private JsonObject roundTrips() {
+        JsonObject bySender = new JsonObject();
+        found.facts().forEach((sender, facts) -> {
+            JsonObject byReceiver = new JsonObject();
+            facts.links().forEach(link -> byReceiver.put(link.to(), link.roundTripMicros()));
+            bySender.put(sender, byReceiver);
+        });
+        return bySender;
+    }
+}

@@ -1,0 +1,130 @@
+package io.trivet.doctor;
+
+import io.trivet.core.Scheduler;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.membership.NodeInfo;
+import io.trivet.membership.NodeList;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.NodeFacts;
+import io.trivet.transport.message.NodeFacts.Link;
+import io.trivet.transport.message.NodeFacts.Postgres;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Measures this node's facts, and asks all other nodes for theirs. Use it only on the node's main event loop. */
+public final class Doctor {
+    /** The other node may itself wait for a third node, or for its database. */
+    private static final long FACTS_TIMEOUT_MILLIS = 2 * LinkProbe.TIMEOUT_MILLIS;
+
+    private final RpcEndpoint endpoint;
+    private final Scheduler scheduler;
+    private final NodeList nodeList;
+    private final ClusterInfo cluster;
+    private final LinkProbe probe;
+    private final SharedServerWarning sharedServer;
+    private final SharedResult<NodeFacts> facts;
+    private final SharedResult<JsonObject> diagnosis;
+    private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
+
+    /** @param isRelayed tells whether messages to an address go through a third node */
+    public Doctor(
+            RpcEndpoint endpoint,
+            Scheduler scheduler,
+            NodeList nodeList,
+            ClusterInfo cluster,
+            Predicate<String> isRelayed) {
+        this.endpoint = endpoint;
+        this.scheduler = scheduler;
+        this.nodeList = nodeList;
+        this.cluster = cluster;
+        this.probe = new LinkProbe(endpoint, scheduler, isRelayed);
+        this.sharedServer = new SharedServerWarning(this, scheduler, nodeList, cluster);
+        this.facts = new SharedResult<>(scheduler, this::measure);
+        this.diagnosis = new SharedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
+    }
+
+    /** @param query describes a worker's PostgreSQL server, and completes within a second */
+    public void includePostgres(Supplier<Future<Postgres>> query) {
+        postgres = () -> query.get().map(Optional::of);
+    }
+
+    /** A worker calls this for each heartbeat that it receives. */
+    public void warnIfServerIsShared(NodeInfo sender) {
+        sharedServer.onHeartbeat(sender);
+    }
+
+    /** Returns the response to {@code GET /v1/diagnosis}. Callers share the result, and must not change it. */
+    public Future<JsonObject> diagnose() {
+        return diagnosis.get();
+    }
+
+    /** Answers {@link RpcRequest.GetClock} and {@link RpcRequest.GetFacts}. */
+    public Future<RpcResponse> answer(RpcRequest request) {
+        return request instanceof RpcRequest.GetClock
+                ? Future.succeededFuture(new RpcResponse.Clock(scheduler.wallClockMillis()))
+                : ownFacts().map(RpcResponse.Facts::new);
+    }
+
+    Future<NodeFacts> ownFacts() {
+        return facts.get();
+    }
+
+    Future<NodeFacts> factsOf(NodeInfo node) {
+        return endpoint.send(
+                        node.address(EventBusAddresses.MAIN_ENDPOINT), new RpcRequest.GetFacts(), FACTS_TIMEOUT_MILLIS)
+                .map(response -> ((RpcResponse.Facts) response).facts());
+    }
+
+    private Future<NodeFacts> measure() {
+        Future<Optional<Postgres>> server = postgres.get();
+        List<Future<Optional<Link>>> probes =
+                otherLiveNodes().stream().map(probe::measure).toList();
+        return Future.all(probes).compose(measured -> {
+            List<Link> links =
+                    probes.stream().flatMap(link -> link.result().stream()).toList();
+            return server.map(found -> new NodeFacts(links, found, ""))
+                    .otherwise(cause -> new NodeFacts(links, Optional.empty(), String.valueOf(cause.getMessage())));
+        });
+    }
+
+    /** A node that does not answer leaves a gap in the facts, which the checks report. */
+    private Future<Examination> examine() {
+        String self = self();
+        Map<String, NodeFacts> byNode = new TreeMap<>();
+        List<Future<?>> answers = new ArrayList<>();
+        for (NodeInfo node : otherLiveNodes()) {
+            answers.add(factsOf(node).map(answer -> byNode.put(node.name(), answer)));
+        }
+        answers.add(ownFacts().map(own -> byNode.put(self, own)));
+        return Future.join(answers)
+                .otherwiseEmpty()
+                .map(all -> new Examination(
+                        self,
+                        cluster.nodes(),
+                        cluster.map().map(cluster::partitionHealth),
+                        cluster.activeController(),
+                        byNode));
+    }
+
+    /** Leaves out silent nodes, so that a node that is down does not delay the result. */
+    private List<NodeInfo> otherLiveNodes() {
+        String self = self();
+        return nodeList.liveNodes().stream()
+                .filter(node -> !node.name().equals(self))
+                .toList();
+    }
+
+    private String self() {
+        return cluster.self().node().name();
+    }
+}

@@ -1,0 +1,54 @@
+package io.trivet.doctor;
+
+import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.topology.PartitionHealth;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.transport.message.NodeFacts;
+import io.trivet.transport.message.NodeFacts.Postgres;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Everything that a {@link Diagnosis} is based on.
+ *
+ * @param self the name of the node that has asked the others
+ * @param partitions empty if that node has no cluster map
+ * @param facts by name, the answer of each node that has answered
+ */
+record Examination(
+        String self,
+        List<NodeStatus> nodes,
+        Optional<PartitionHealth> partitions,
+        Optional<String> activeController,
+        Map<String, NodeFacts> facts) {
+
+    /** A worker that is down may share its name with the worker that has replaced it. */
+    boolean hasAnswered(NodeStatus node) {
+        return node.health() != NodeHealth.DOWN && facts.containsKey(node.node().name());
+    }
+
+    List<NodeStatus> workers() {
+        return nodes.stream()
+                .filter(node -> node.role() == NodeStatus.Role.WORKER)
+                .toList();
+    }
+
+    /** Returns why the database of a worker that has answered serves no replicas, or empty if it does. */
+    Optional<String> databaseFailure(NodeStatus worker) {
+        if (worker.stats().equals(NodeStatus.Stats.UNKNOWN)) {
+            // A worker sends no heartbeats until it has opened its database.
+            return Optional.of(facts.get(worker.node().name()).postgresError()).filter(error -> !error.isEmpty());
+        }
+        return Optional.of(worker.stats().database())
+                .filter(state -> !state.equals(NodeStatus.Stats.OK) && !state.equals(NodeStatus.Stats.LEAVING));
+    }
+
+    /** Returns the PostgreSQL servers that could be examined, by the name of their worker. */
+    Map<String, Postgres> postgres() {
+        Map<String, Postgres> servers = new TreeMap<>();
+        facts.forEach((name, answer) -> answer.postgres().ifPresent(server -> servers.put(name, server)));
+        return servers;
+    }
+}

@@ -1,0 +1,153 @@
+package io.trivet.doctor;
+
+import static io.trivet.doctor.CheckResult.Status.PROBLEM;
+import static io.trivet.doctor.CheckResult.Status.WARNING;
+import static io.trivet.doctor.CheckResult.count;
+import static io.trivet.doctor.CheckResult.list;
+
+import io.trivet.core.topology.NodeHealth;
+import io.trivet.doctor.CheckResult.Finding;
+import io.trivet.http.backend.NodeStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Checks that all nodes and their databases are up, that a controller is active, and that the versions match. */
+record NodeChecks(Examination found) {
+    CheckResult nodes() {
+        if (isAlone()) {
+            return CheckResult.skipped("nodes", found.self() + " knows no other node.");
+        }
+        List<Finding> findings = new ArrayList<>();
+        for (NodeStatus node : found.nodes()) {
+            if (!found.hasAnswered(node)) {
+                findings.add(silent(node));
+            } else if (node.stats().database().equals(NodeStatus.Stats.LEAVING)) {
+                findings.add(new Finding(
+                        WARNING,
+                        node.node().name() + " is shutting down.",
+                        "It still stores its replicas, but it leads no partitions and is not ready.",
+                        "Restart it."));
+            }
+        }
+        int workers = found.workers().size();
+        String all = count(workers, "worker") + " and " + count(found.nodes().size() - workers, "controller");
+        return CheckResult.of("nodes", all + " answer.", findings);
+    }
+
+    /** Such a node knows nothing about the cluster, which may be healthy. */
+    private boolean isAlone() {
+        return found.partitions().isEmpty() && found.nodes().size() == 1;
+    }
+
+    private Finding silent(NodeStatus node) {
+        String name = node.node().name();
+        String what = name + describeSilence(node);
+        String look = "Check that " + name + " runs and can reach " + found.self() + ", and read its log.";
+        if (node.role() == NodeStatus.Role.CONTROLLER) {
+            return new Finding(
+                    WARNING,
+                    what,
+                    "Clients do not need a controller, but this one cannot manage the cluster.",
+                    look + " If you stopped it on purpose, the cluster forgets it after 10 minutes.");
+        }
+        String fix = look + " If it is gone for good, run \"trivet remove " + name + "\".";
+        return holdsReplicas(node)
+                ? new Finding(PROBLEM, what, "Its replicas are missing, so fewer further failures are tolerated.", fix)
+                : new Finding(WARNING, what, "It holds no replicas, but the cluster lacks its capacity.", fix);
+    }
+
+    private static String describeSilence(NodeStatus node) {
+        if (node.health() != NodeHealth.DOWN) {
+            return " does not answer. It may be paused, overloaded or just stopped.";
+        }
+        return node.heartbeatAgeMillis() == NodeStatus.NEVER_HEARD
+                ? " is down. It has sent no heartbeat."
+                : " is down. Its last heartbeat came " + node.heartbeatAgeMillis() / 1_000 + " s ago.";
+    }
+
+    /** A worker reports no number until it has passed the lineage check, so it may hold replicas without one. */
+    private boolean holdsReplicas(NodeStatus worker) {
+        return found.partitions()
+                .map(partitions -> worker.node().number().stream().noneMatch(partitions.map()::holdsNothing))
+                .orElse(true);
+    }
+
+    CheckResult databases() {
+        List<NodeStatus> workers =
+                found.workers().stream().filter(found::hasAnswered).toList();
+        if (workers.isEmpty()) {
+            return CheckResult.skipped("databases", "No worker has answered.");
+        }
+        return CheckResult.of(
+                "databases",
+                "PostgreSQL answers on " + count(workers.size(), "worker") + ".",
+                workers.stream().flatMap(worker -> database(worker).stream()).toList());
+    }
+
+    private Optional<Finding> database(NodeStatus worker) {
+        String name = worker.node().name();
+        String error = found.facts().get(name).postgresError();
+        return found.databaseFailure(worker)
+                .map(reason -> new Finding(
+                        PROBLEM,
+                        name + " cannot use its database: " + sentence(reason),
+                        "Its replicas are missing until the database works again.",
+                        "Check that its PostgreSQL runs and has a working disk with free space, and read the log of "
+                                + name + ". The worker recovers by itself."))
+                .or(() -> Optional.of(new Finding(
+                                WARNING,
+                                name + " could not examine its PostgreSQL server: " + sentence(error),
+                                "The checks of PostgreSQL leave out this server.",
+                                "Try again. If the error stays, read the log of that server."))
+                        .filter(finding -> !error.isEmpty()));
+    }
+
+    private static String sentence(String reason) {
+        return reason.endsWith(".") ? reason : reason + ".";
+    }
+
+    CheckResult controller() {
+        if (isAlone()) {
+            return CheckResult.skipped("controller", found.self() + " knows no other node.");
+        }
+        Finding none = new Finding(
+                PROBLEM,
+                "No controller is active.",
+                "Clients are still served, but nobody replaces lost replicas, adds workers or runs admin commands.",
+                "Start a controller. If one runs, read its log: it needs a majority of the map voters.");
+        Optional<String> active = found.activeController().filter(found.facts()::containsKey);
+        return CheckResult.of(
+                "controller", active.orElse("") + " is active.", active.isEmpty() ? List.of(none) : List.of());
+    }
+
+    CheckResult versions() {
+        Map<String, List<String>> byVersion = found.nodes().stream()
+                .filter(found::hasAnswered)
+                .map(NodeStatus::node)
+                .filter(node -> !node.version().isEmpty())
+                .collect(Collectors.groupingBy(
+                        NodeStatus.Node::version,
+                        TreeMap::new,
+                        Collectors.mapping(NodeStatus.Node::name, Collectors.toList())));
+        if (byVersion.isEmpty()) {
+            return CheckResult.skipped("versions", "No node has sent a heartbeat.");
+        }
+        Finding mixed = new Finding(
+                WARNING,
+                "The nodes run different versions of Trivet: "
+                        + byVersion.entrySet().stream()
+                                .map(version -> version.getKey() + " on " + list(version.getValue()))
+                                .collect(Collectors.joining("; "))
+                        + ".",
+                "Different versions should only meet during an upgrade.",
+                "Upgrade the remaining nodes, one at a time.");
+        return CheckResult.of(
+                "versions",
+                "The nodes run Trivet " + list(byVersion.keySet()) + ".",
+                byVersion.size() > 1 ? List.of(mixed) : List.of());
+    }
+}

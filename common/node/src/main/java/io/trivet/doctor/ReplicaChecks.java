@@ -1,0 +1,213 @@
+package io.trivet.doctor;
+
+import static io.trivet.doctor.CheckResult.Status.PROBLEM;
+import static io.trivet.doctor.CheckResult.Status.WARNING;
+import static io.trivet.doctor.CheckResult.count;
+import static io.trivet.doctor.CheckResult.list;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.doctor.CheckResult.Finding;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.transport.message.NodeFacts.Postgres;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Checks that each partition has all its replicas, and that these cannot fail together. */
+record ReplicaChecks(Examination found) {
+    private static final int FAULT_TOLERANT_REPLICAS = 3;
+    private static final String NO_MAP = "The cluster map is missing.";
+
+    CheckResult partitions() {
+        if (found.partitions().isEmpty()) {
+            Finding noMap = new Finding(
+                    PROBLEM,
+                    found.self() + " has not joined a cluster.",
+                    "It cannot serve clients. A new cluster starts once a controller and all map voters are up.",
+                    "Read its log. A worker first needs its database. Then check SEED_NODES, and the controller's"
+                            + " MAP_VOTERS.");
+            return CheckResult.of("partitions", "", List.of(noMap));
+        }
+        ClusterMap map = found.partitions().get().map();
+        List<Finding> findings = new ArrayList<>();
+        PartitionHealth health = new PartitionHealth(map, unusableWorkers());
+        unavailable(health).ifPresent(findings::add);
+        underReplicated(health).ifPresent(findings::add);
+        tooFewWorkers(map).ifPresent(findings::add);
+        if (map.replicationFactor() < FAULT_TOLERANT_REPLICAS) {
+            findings.add(new Finding(
+                    WARNING,
+                    "Each partition has only " + count(map.replicationFactor(), "replica") + ".",
+                    "The failure of any worker makes its partitions unavailable.",
+                    "For production, use at least three workers and REPLICAS=3."));
+        }
+        return CheckResult.of(
+                "partitions",
+                "All %d partitions have %d replicas.".formatted(map.partitions().size(), map.replicationFactor()),
+                findings);
+    }
+
+    /** Does not wait for {@code DOWN_AFTER}, so that this check agrees with the checks of nodes and databases. */
+    private WorkerSet unusableWorkers() {
+        int[] failing = found.workers().stream()
+                .filter(worker -> !found.hasAnswered(worker)
+                        || found.databaseFailure(worker).isPresent())
+                .flatMapToInt(worker -> worker.node().number().stream())
+                .toArray();
+        return found.partitions().orElseThrow().down().union(WorkerSet.of(failing));
+    }
+
+    private static Optional<Finding> unavailable(PartitionHealth health) {
+        long partitions = health.unavailable().count();
+        boolean mapToo = health.isUnavailable(ClusterMap.MAP_PARTITION);
+        if (partitions == 0 && !mapToo) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                PROBLEM,
+                "A quorum is missing for " + share(health.map(), partitions) + (mapToo ? " and the cluster map." : "."),
+                "Keys without a quorum cannot be read or written, and a cluster map without a quorum cannot change.",
+                "Bring back " + downWorkers(health) + " with the original databases. If they are lost for good,"
+                        + " see \"trivet recover --help\"."));
+    }
+
+    private static Optional<Finding> underReplicated(PartitionHealth health) {
+        long partitions = health.underReplicated()
+                .filter(partition -> !health.isUnavailable(partition))
+                .count();
+        if (partitions == 0) {
+            return Optional.empty();
+        }
+        String down = downWorkers(health);
+        return Optional.of(new Finding(
+                PROBLEM,
+                "Replicas are missing for " + share(health.map(), partitions) + ".",
+                "These partitions still serve, but they tolerate fewer further failures.",
+                down.isEmpty()
+                        ? "Wait until the cluster has copied them. \"trivet status\" shows the progress."
+                        : "Bring back " + down + ". Otherwise the cluster rebuilds the replicas after REPLACE_AFTER,"
+                                + " if enough workers are left. \"trivet rebalance\" starts that now."));
+    }
+
+    private static String downWorkers(PartitionHealth health) {
+        WorkerSet needed = health.map().workersWithReplicas();
+        return list(health.map().workers().stream()
+                .filter(worker -> health.down().contains(worker.number()) && needed.contains(worker.number()))
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
+                .map(WorkerInfo::name)
+                .toList());
+    }
+
+    private static Optional<Finding> tooFewWorkers(ClusterMap map) {
+        long active = map.workers().stream()
+                .filter(worker -> worker.state() == WorkerInfo.State.ACTIVE)
+                .count();
+        if (active >= map.replicationFactor()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                PROBLEM,
+                "The cluster has %s for %d replicas."
+                        .formatted(count(active, "active worker"), map.replicationFactor()),
+                "Each replica of a partition needs its own worker, so some replicas have nowhere to go.",
+                "Add " + count(map.replicationFactor() - active, "worker") + ", or undrain a drained worker."));
+    }
+
+    CheckResult zones() {
+        if (found.partitions().isEmpty()) {
+            return CheckResult.skipped("zones", NO_MAP);
+        }
+        ClusterMap map = found.partitions().get().map();
+        Map<String, List<WorkerInfo>> zones = group(map, worker -> Optional.of(worker.zone()));
+        if (zones.size() <= 1) {
+            String summary = "All workers are in one zone. Set ZONE if some share a machine or a rack.";
+            return CheckResult.of("zones", summary, List.of());
+        }
+        List<Finding> findings = new ArrayList<>();
+        if (zones.containsKey(NodeStatus.Node.DEFAULT_ZONE)) {
+            findings.add(new Finding(
+                    WARNING,
+                    "ZONE is not set on " + names(zones.get(NodeStatus.Node.DEFAULT_ZONE)) + ", but on other workers.",
+                    "Workers without a zone count as one further zone, wherever they run.",
+                    "Set ZONE on these workers, and restart them one at a time."));
+        }
+        zones.forEach((zone, workers) -> {
+            long partitions = partitionsThatNeed(map, workers);
+            if (partitions > 0) {
+                findings.add(new Finding(
+                        WARNING,
+                        "The zone " + zone + " holds a majority of the replicas of " + share(map, partitions) + ".",
+                        "If that zone fails, these partitions are unavailable.",
+                        "Use at least three zones with equally many workers. The cluster then moves the replicas."));
+            }
+        });
+        return CheckResult.of("zones", "Any one of the " + zones.size() + " zones may fail.", findings);
+    }
+
+    CheckResult sharedServers() {
+        Map<String, Postgres> servers = found.postgres();
+        if (found.partitions().isEmpty() || servers.isEmpty()) {
+            return CheckResult.skipped("shared-servers", servers.isEmpty() ? PostgresChecks.NO_SERVER : NO_MAP);
+        }
+        ClusterMap map = found.partitions().get().map();
+        WorkerSet answered = WorkerSet.of(found.workers().stream()
+                .filter(found::hasAnswered)
+                .flatMapToInt(worker -> worker.node().number().stream())
+                .toArray());
+        Function<WorkerInfo, Optional<String>> serverId = worker -> Optional.ofNullable(servers.get(worker.name()))
+                .filter(server -> answered.contains(worker.number()))
+                .map(Postgres::serverId);
+        return CheckResult.of(
+                "shared-servers",
+                "No workers share a PostgreSQL server." + PostgresChecks.describeGaps(found),
+                group(map, serverId).values().stream()
+                        .filter(workers -> workers.size() > 1)
+                        .map(workers -> sharedServer(map, workers))
+                        .toList());
+    }
+
+    private static Finding sharedServer(ClusterMap map, List<WorkerInfo> workers) {
+        long partitions = partitionsThatNeed(map, workers);
+        return new Finding(
+                partitions > 0 ? PROBLEM : WARNING,
+                "The workers " + names(workers) + " share one PostgreSQL server.",
+                partitions > 0
+                        ? "That server holds a majority of the replicas of " + share(map, partitions)
+                                + ". They are unavailable while it is down, and lose data if its disk fails."
+                        : "If that server fails, all these workers fail together.",
+                "Add workers that have their own servers. Then drain and remove all but one of these workers."
+                        + " Never copy a worker's database to another server.");
+    }
+
+    /** Leaves out removed workers, and workers without a key. */
+    private static Map<String, List<WorkerInfo>> group(ClusterMap map, Function<WorkerInfo, Optional<String>> key) {
+        Map<String, List<WorkerInfo>> groups = new TreeMap<>();
+        map.workers().stream()
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
+                .forEach(worker -> key.apply(worker)
+                        .ifPresent(name -> groups.computeIfAbsent(name, first -> new ArrayList<>())
+                                .add(worker)));
+        return groups;
+    }
+
+    /** Counts the partitions that lose their quorum if all these workers fail. */
+    private static long partitionsThatNeed(ClusterMap map, List<WorkerInfo> workers) {
+        WorkerSet failed =
+                WorkerSet.of(workers.stream().mapToInt(WorkerInfo::number).toArray());
+        return new PartitionHealth(map, failed).unavailable().count();
+    }
+
+    private static String share(ClusterMap map, long partitions) {
+        return partitions + " of " + count(map.partitions().size(), "partition");
+    }
+
+    private static String names(List<WorkerInfo> workers) {
+        return list(workers.stream().map(WorkerInfo::name).toList());
+    }
+}

@@ -1,0 +1,262 @@
+package io.trivet.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.transport.message.NodeFacts;
+import io.trivet.transport.message.NodeFacts.Link;
+import io.trivet.transport.message.NodeFacts.OpenTransaction;
+import io.trivet.transport.message.NodeFacts.Postgres;
+import io.trivet.transport.message.NodeFacts.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Each test damages a healthy cluster. Partition p is on the workers p, p + 1 and p + 2, modulo 4, and w4 is empty. */
+final class DiagnosisTest {
+    private final Node c1 = new Node("c1", OptionalInt.empty());
+    private final List<Node> w = IntStream.range(0, 5)
+            .mapToObj(number -> new Node("w" + number, OptionalInt.of(number)))
+            .toList();
+    private boolean hasMap = true;
+    private int replicas = 3;
+
+    private static final class Node {
+        final String name;
+        final OptionalInt number;
+        final Map<String, Optional<Link>> links = new TreeMap<>();
+        NodeHealth health = NodeHealth.UP;
+        WorkerInfo.State state = WorkerInfo.State.ACTIVE;
+        boolean answers = true;
+        String zone = NodeStatus.Node.DEFAULT_ZONE;
+        String version = "1.0.0";
+        String database = NodeStatus.Stats.OK;
+        String postgresError = "";
+        String server;
+        long clock;
+        boolean tested = true;
+        Settings settings = new Settings(List.of(), true, true, 100);
+        int connections = 8;
+        long checksumFailures;
+        OpenTransaction transaction = new OpenTransaction("a short transaction", 59, 99_999);
+
+        Node(String name, OptionalInt number) {
+            this.name = name;
+            this.number = number;
+            this.server = name;
+        }
+
+        NodeStatus status() {
+            return new NodeStatus(
+                    new NodeStatus.Node(name, number, "", zone, version),
+                    number.isPresent() ? NodeStatus.Role.WORKER : NodeStatus.Role.CONTROLLER,
+                    health,
+                    9_000,
+                    new NodeStatus.Stats(database, 0, 0, 0, 1, 0, 0, 0));
+        }
+
+        NodeFacts facts(List<Node> answering) {
+            List<Link> measured = answering.stream()
+                    .filter(other -> other != this)
+                    .flatMap(other -> links
+                            .getOrDefault(
+                                    other.name, Optional.of(new Link(other.name, 400, false, other.clock - clock)))
+                            .stream())
+                    .toList();
+            Postgres postgres = new Postgres(
+                    server, "17.2", tested, settings, connections, checksumFailures, Optional.of(transaction));
+            boolean examined = number.isPresent() && postgresError.isEmpty();
+            return new NodeFacts(measured, Optional.of(postgres).filter(any -> examined), postgresError);
+        }
+    }
+
+    private ClusterMap map() {
+        List<WorkerInfo> workers = w.stream()
+                .map(node -> new WorkerInfo(
+                        node.number.getAsInt(), UUID.randomUUID(), node.name, 1, 0, node.state, "", node.zone))
+                .toList();
+        List<ClusterMap.Assignment> partitions = IntStream.range(0, 4)
+                .mapToObj(p ->
+                        new ClusterMap.Assignment(PartitionConfig.of(0, WorkerSet.of(p, (p + 1) % 4, (p + 2) % 4)), p))
+                .toList();
+        return ClusterMap.initial(
+                UUID.randomUUID(),
+                replicas,
+                workers,
+                partitions,
+                partitions.get(0).config());
+    }
+
+    private Diagnosis diagnosis() {
+        List<Node> all = Stream.concat(Stream.of(c1), w.stream()).toList();
+        List<Node> answering = all.stream().filter(node -> node.answers).toList();
+        Map<String, NodeFacts> facts = new TreeMap<>();
+        answering.forEach(node -> facts.put(node.name, node.facts(answering)));
+        return new Diagnosis(new Examination(
+                "w0",
+                all.stream().map(Node::status).toList(),
+                Optional.of(new PartitionHealth(map(), WorkerSet.empty())).filter(any -> hasMap),
+                Optional.of("c1"),
+                facts));
+    }
+
+    /** Expects exactly these findings, each given by its beginning. */
+    private void assertFinds(String... expected) {
+        List<String> found = new ArrayList<>();
+        diagnosis()
+                .checks()
+                .forEach(check -> check.findings()
+                        .forEach(finding -> found.add(finding.status() + " " + check.name() + ": " + finding.what())));
+        assertEquals(expected.length, found.size(), found::toString);
+        for (int i = 0; i < expected.length; i++) {
+            assertTrue(found.get(i).startsWith(expected[i]), found::toString);
+        }
+    }
+
+    private String summary(String name) {
+        return diagnosis().checks().stream()
+                .filter(check -> check.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .summary();
+    }
+
+    @Test
+    void aHealthyClusterHasNoFindings() {
+        assertFinds();
+        assertEquals("ok", diagnosis().toJson().getString("status"));
+        assertEquals("5 workers and 1 controller answer.", summary("nodes"));
+    }
+
+    @Test
+    void aPausedWorkerIsNotBlamedOnTheNetwork() {
+        w.get(1).answers = false;
+        assertFinds("PROBLEM nodes: w1 does not answer", "PROBLEM partitions: Replicas are missing for 3 of 4");
+        assertEquals("problem", diagnosis().toJson().getString("status"));
+        assertTrue(summary("postgres-settings").endsWith("Not checked: w1."));
+    }
+
+    @Test
+    void aDownWorkerWithoutReplicasIsOnlyAWarning() {
+        w.get(4).answers = false;
+        w.get(4).health = NodeHealth.DOWN;
+        assertFinds("WARNING nodes: w4 is down. Its last heartbeat came 9 s ago.");
+        assertEquals("warning", diagnosis().toJson().getString("status"));
+    }
+
+    @Test
+    void stoppedDatabasesCostTheQuorumAtOnce() {
+        w.get(0).database = "refused";
+        w.get(1).database = "slow";
+        w.get(2).postgresError = "timed out";
+        w.get(3).database = NodeStatus.Stats.LEAVING;
+        assertFinds(
+                "WARNING nodes: w3 is shutting down.",
+                "PROBLEM databases: w0 cannot use its database: refused.",
+                "PROBLEM databases: w1 cannot use its database: slow.",
+                "WARNING databases: w2 could not examine its PostgreSQL server: timed out.",
+                "PROBLEM partitions: A quorum is missing for 2 of 4 partitions and the cluster map.",
+                "PROBLEM partitions: Replicas are missing for 2 of 4");
+    }
+
+    @Test
+    void aSilentControllerIsNotActive() {
+        c1.answers = false;
+        assertFinds("WARNING nodes: c1 does not answer", "PROBLEM controller: No controller is active.");
+    }
+
+    @Test
+    void aNodeWithoutAMapStillChecksTheRest() {
+        hasMap = false;
+        w.get(2).version = "1.1.0";
+        assertFinds(
+                "PROBLEM partitions: w0 has not joined a cluster.",
+                "WARNING versions: The nodes run different versions of Trivet: 1.0.0 on c1, w0, w1, w3, w4; 1.1.0");
+    }
+
+    @Test
+    void findsTooFewWorkersOrReplicas() {
+        w.subList(2, 5).forEach(node -> node.state = WorkerInfo.State.DRAINING);
+        assertFinds("PROBLEM partitions: The cluster has 2 active workers for 3 replicas.");
+        replicas = 2;
+        assertFinds("WARNING partitions: Each partition has only 2 replicas.");
+    }
+
+    @Test
+    void judgesEachDirectionOfTheNetwork() {
+        w.get(1).links.put("w2", Optional.empty());
+        w.get(3).links.put("c1", Optional.of(new Link("c1", 900, true, 0)));
+        c1.links.put("w4", Optional.of(new Link("w4", 80_000, false, 0)));
+        assertFinds(
+                "PROBLEM network: Requests get no answer from w1 to w2.",
+                "WARNING network: Messages need a third node as a relay from w3 to c1.",
+                "WARNING network: Round trips are slow from c1 to w4 (80.0 ms).");
+    }
+
+    @Test
+    void blamesTheClockThatDiffersFromMostOthers() {
+        w.get(0).clock = -5_000;
+        w.get(2).clock = 700;
+        w.get(3).clock = 400;
+        assertFinds(
+                "PROBLEM clocks: The clock of w0 is 5.0 s behind", "WARNING clocks: The clock of w2 is 0.7 s ahead");
+    }
+
+    @Test
+    void aSlowRoundTripIsNotAWrongClock() {
+        w.get(0).links.put("w1", Optional.of(new Link("w1", 900_000, false, 600)));
+        assertFinds("WARNING network: Round trips are slow");
+    }
+
+    @Test
+    void findsZonesThatHoldAMajority() {
+        w.forEach(node -> node.zone = "rack-" + node.name);
+        assertFinds();
+        w.get(1).zone = "rack-w0";
+        w.get(4).zone = NodeStatus.Node.DEFAULT_ZONE;
+        assertFinds(
+                "WARNING zones: ZONE is not set on w4",
+                "WARNING zones: The zone rack-w0 holds a majority of the replicas of 2 of 4 partitions.");
+    }
+
+    @Test
+    void aSharedServerIsAProblemIfItHoldsAMajority() {
+        w.get(1).server = "w0";
+        w.get(4).server = "w3";
+        assertFinds(
+                "PROBLEM shared-servers: The workers w0, w1 share", "WARNING shared-servers: The workers w3, w4 share");
+    }
+
+    @Test
+    void judgesPostgres() {
+        w.get(0).tested = false;
+        w.get(1).settings = new Settings(List.of("fsync is off"), false, false, 100);
+        w.get(2).connections = 90;
+        w.get(3).checksumFailures = 1;
+        w.get(3).transaction = new OpenTransaction("a dump", 60, 1);
+        w.get(4).transaction = new OpenTransaction("a slot", 0, 100_000);
+        assertFinds(
+                "WARNING postgres-versions: PostgreSQL on w0 is newer",
+                "PROBLEM postgres-settings: fsync is off on w1.",
+                "WARNING postgres-settings: Autovacuum is off on w1.",
+                "WARNING postgres-settings: PostgreSQL has few free connections left on w2.",
+                "PROBLEM postgres-checksums: PostgreSQL has found damaged pages on w3.",
+                "WARNING postgres-checksums: Data checksums are off on w1.",
+                "WARNING long-transactions: On w3, a dump has been open for 60 s and 1 commit.",
+                "WARNING long-transactions: On w4, a slot has been open for 100000 commits.");
+    }
+}
