@@ -11,8 +11,16 @@ final class AlignedTable {
     private static final int RED = 31;
     private static final int GREEN = 32;
     private static final int YELLOW = 33;
-    private static final Map<String, Integer> COLOURS = Map.of(
-            "UP", GREEN, "HEALTHY", GREEN, "SUSPECT", YELLOW, "DEGRADED", YELLOW, "DOWN", RED, "UNAVAILABLE", RED);
+    private static final Map<String, Integer> COLOURS = Map.ofEntries(
+            Map.entry("UP", GREEN),
+            Map.entry("HEALTHY", GREEN),
+            Map.entry("OK", GREEN),
+            Map.entry("SUSPECT", YELLOW),
+            Map.entry("DEGRADED", YELLOW),
+            Map.entry("WARNING", YELLOW),
+            Map.entry("DOWN", RED),
+            Map.entry("UNAVAILABLE", RED),
+            Map.entry("PROBLEM", RED));
 
     private final List<List<String>> rows = new ArrayList<>();
 

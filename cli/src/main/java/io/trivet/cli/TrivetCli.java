@@ -54,6 +54,7 @@ public final class TrivetCli {
         commands.put("watch", WatchKeysCommand::new);
         commands.put("lock", LockCommand::new);
         commands.put("status", StatusCommands.Status::new);
+        commands.put("doctor", DoctorCommand::new);
         commands.put("workers", StatusCommands.Workers::new);
         commands.put("drain", WorkerCommands.Drain::new);
         commands.put("undrain", WorkerCommands.Undrain::new);

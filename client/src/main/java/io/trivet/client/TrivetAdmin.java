@@ -14,6 +14,9 @@ public interface TrivetAdmin {
     /** Returns all nodes and the progress of partition moves. */
     Future<JsonObject> cluster();
 
+    /** Checks the cluster as {@code trivet doctor} does. This takes up to two seconds, and changes nothing. */
+    Future<JsonObject> diagnosis();
+
     /** Returns all workers, in the field {@code workers}. */
     Future<JsonObject> workers();
 

@@ -23,6 +23,11 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
+    public Future<JsonObject> diagnosis() {
+        return status(new RequestUri("/v1/diagnosis"));
+    }
+
+    @Override
     public Future<JsonObject> workers() {
         return status(new RequestUri("/v1/workers"));
     }

@@ -15,7 +15,7 @@ final class NodeRequest<T> {
         QUICK,
         /** A large value, list, batch or admin command, which may need most of the timeout. */
         SLOW,
-        /** A question that the node answers from memory. It has no timeout parameter. */
+        /** A question about the cluster that is cheap to repeat. It has no timeout parameter. */
         STATUS
     }
 
