@@ -16,6 +16,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
+import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.ProtocolSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -37,6 +38,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.ToReplica(oneOf(replicaRequests())),
                 () -> new RpcRequest.Execute(operationRequest()),
                 RpcRequest.GetMap::new,
+                RpcRequest.GetFacts::new,
+                RpcRequest.GetClock::new,
                 () -> new RpcRequest.GetLineage(uuid()),
                 () -> new RpcRequest.DeclareLost(uuid(), listOf(3, this::uuid)),
                 () -> new RpcRequest.TakeLeadership(partition()),
@@ -57,6 +60,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Executed(operationOutcome()),
                 () -> new RpcResponse.NewestMap(optional(this::map)),
                 () -> new RpcResponse.Lineage(optional(this::lineage)),
+                () -> new RpcResponse.Facts(new NodeFacts(listOf(3, this::link), optional(this::postgres), text())),
+                () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
                 () -> new RpcResponse.KeyPage(
                         listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
@@ -91,6 +96,21 @@ public final class MessageBatchSamples extends ProtocolSamples {
                         .flatMap(Optional::stream)
                         .toList(),
                 listOf(3, () -> Bytes.utf8(text())));
+    }
+
+    private NodeFacts.Link link() {
+        return new NodeFacts.Link(text(), number(), random.nextBoolean(), random.nextLong());
+    }
+
+    private NodeFacts.Postgres postgres() {
+        return new NodeFacts.Postgres(
+                text(),
+                text(),
+                random.nextBoolean(),
+                new NodeFacts.Settings(listOf(3, this::text), random.nextBoolean(), random.nextBoolean(), natural()),
+                natural(),
+                number(),
+                optional(() -> new NodeFacts.OpenTransaction(text(), number(), number())));
     }
 
     private ChangePoll poll() {
