@@ -156,6 +156,8 @@ public final class TrivetCli {
         root.getCommandSpec().version("trivet " + Objects.requireNonNullElse(version, "(not packaged)"));
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
         return root.addSubcommand("server", ScriptCommand.describedAs("Runs one worker or controller."))
+                .addSubcommand(
+                        "refill", ScriptCommand.describedAs("Empties a stopped worker, so that the others refill it."))
                 .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))
                 .addSubcommand(new UsersCommand())
                 .addSubcommand(new CertsCommand())

@@ -27,7 +27,7 @@ final class Lane {
     static final String AWAITING_LINEAGE_CHECK = "waiting for other workers to verify this worker's database";
 
     private static final Set<StoreException.Kind> FATAL =
-            Set.of(StoreException.Kind.NOT_OURS, StoreException.Kind.DAMAGED);
+            Set.of(StoreException.Kind.NOT_OURS, StoreException.Kind.OUTDATED, StoreException.Kind.DAMAGED);
     private static final int NOT_SERVING = -1;
 
     private final LaneEnvironment environment;

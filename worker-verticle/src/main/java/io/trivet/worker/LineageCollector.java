@@ -130,16 +130,14 @@ final class LineageCollector {
         if (verdict instanceof RestoredDatabaseCheck.Verdict.Serve) {
             result.tryComplete();
         } else if (verdict instanceof RestoredDatabaseCheck.Verdict.Mismatch rejection) {
-            result.tryFail(new RejectedException(ownLineage.get().identity(), rejection.reason()));
+            result.tryFail(new RejectedException(rejection.reason()));
         }
     }
 
     /** The worker must not serve under its database's identity. */
     static final class RejectedException extends RuntimeException {
-        RejectedException(UUID identity, String reason) {
-            super("this worker cannot safely use its database: " + reason
-                    + ". No data was deleted. To erase the database and join as a new worker, start with NEW_IDENTITY="
-                    + identity + ".");
+        RejectedException(String reason) {
+            super(WorkerExit.explainOutdated(reason));
         }
     }
 }

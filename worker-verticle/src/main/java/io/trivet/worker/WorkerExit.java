@@ -18,6 +18,8 @@ public record WorkerExit(ProcessExit process) {
     /** A local cluster looks for this text in the log, because the exit code does not tell the reason. */
     public static final String REMOVED_MESSAGE = "this worker was removed from the cluster";
 
+    private static final String REFILL = "run 'trivet refill' with this worker's settings, and start the worker.";
+
     void fatalError(Throwable cause) {
         process.exit(ProcessExit.NEEDS_OPERATOR, messageOf(cause));
     }
@@ -37,9 +39,15 @@ public record WorkerExit(ProcessExit process) {
                                 + ". Keep this database until all other workers are up and serve every key,"
                                 + " because parts of it are still readable. Then replace the disk and start this"
                                 + " worker with an empty database.");
+            case OUTDATED -> process.exit(ProcessExit.NEEDS_OPERATOR, explainOutdated(failure.getMessage()));
             case NOT_OURS -> databaseTakenOver(messageOf(failure));
             default -> fatalError(failure);
         }
+    }
+
+    static String explainOutdated(String reason) {
+        return "this worker cannot safely use its database: " + reason
+                + ". No data was deleted. To empty the database and refill it from the other workers, " + REFILL;
     }
 
     /** Does not suggest erasing the database, which may be in use. The next start diagnoses the exact problem. */
@@ -59,8 +67,7 @@ public record WorkerExit(ProcessExit process) {
         }
         process.exit(
                 ProcessExit.NEEDS_OPERATOR,
-                REMOVED_MESSAGE + ". To add it as a new worker, start it with an empty"
-                        + " database or with NEW_IDENTITY=" + identity + ", which erases the current database.");
+                REMOVED_MESSAGE + ". To empty its database and add it as a new worker, " + REFILL);
         return true;
     }
 

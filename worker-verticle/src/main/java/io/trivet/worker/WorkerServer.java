@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class WorkerServer implements LineageSource {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);
     private static final Set<StoreException.Kind> FATAL =
-            Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.DAMAGED);
+            Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.OUTDATED, StoreException.Kind.DAMAGED);
     /** The number of a worker that is not in a cluster map yet. Such a worker can only vote on the first map. */
     private static final int UNNUMBERED = WorkerSet.CONTROLLER_BIT - 1;
 
@@ -110,11 +110,7 @@ final class WorkerServer implements LineageSource {
 
     private void openDatabase() {
         if (!stopped) {
-            WorkerDatabase.open(
-                            storeContext(scheduler),
-                            settings.lanes(),
-                            settings.identityToReset(),
-                            exit::databaseTakenOver)
+            WorkerDatabase.open(storeContext(scheduler), settings.lanes(), exit::storeFailed)
                     .onSuccess(this::onDatabaseOpened)
                     .onFailure(this::onOpenFailed);
         }

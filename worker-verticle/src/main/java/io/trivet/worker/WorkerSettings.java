@@ -13,8 +13,6 @@ import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +20,6 @@ import java.util.stream.Stream;
  *
  * @param server the settings that every node has
  * @param lanes the number of lanes, which users know as storage threads
- * @param identityToReset if the database has this identity, it is erased and gets a new identity
  */
 record WorkerSettings(
         ServerSettings server,
@@ -30,9 +27,7 @@ record WorkerSettings(
         StoreSettings store,
         int lanes,
         LaneEnvironment.Tuning tuning,
-        ChangeFeed.Limits watchLimits,
-        Optional<UUID> identityToReset) {
-    private static final SettingType<UUID> IDENTITY = new SettingType<>("a UUID", UUID::fromString);
+        ChangeFeed.Limits watchLimits) {
     private static final long RECONNECT_MILLIS = 250;
     private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
 
@@ -42,6 +37,23 @@ record WorkerSettings(
     private static final int WORKER_CACHE_HEAP_DIVISOR = 4;
     private static final int LOG_HEAP_DIVISOR = 10;
 
+    /** The name needs no escaping in SQL, and fits into the 63 bytes of a session's {@code application_name}. */
+    private static final Setting<String> POSTGRES_SCHEMA = Setting.of(
+            "POSTGRES_SCHEMA",
+            SettingType.TEXT.where(
+                    name -> name.matches("(?!pg_)[a-z][a-z0-9_]{0,31}"),
+                    "a name of up to 32 lowercase letters, digits and underscores"
+                            + " that starts with a letter, but not with pg_"),
+            StoreSettings.Database.DEFAULT.schema(),
+            "The schema for this worker's tables. The worker creates it if it is missing. Never share it with"
+                    + " another worker, copy it, or restore it from a backup.");
+
+    private static final Setting<Boolean> POSTGRES_LOSSLESS_FAILOVER = Setting.of(
+            "POSTGRES_LOSSLESS_FAILOVER",
+            SettingType.BOOLEAN,
+            "false",
+            "Lets the worker continue after PostgreSQL has failed over. Set it only if every failover keeps all"
+                    + " commits, as with a synchronous standby. Otherwise confirmed writes can be lost.");
     private static final Setting<Boolean> POSTGRES_ALLOW_DATA_LOSS = Setting.of(
             "POSTGRES_ALLOW_DATA_LOSS",
             SettingType.BOOLEAN,
@@ -96,13 +108,9 @@ record WorkerSettings(
             SettingType.SIZE.where(size -> size >= 0 && size <= 256 << 10, "a size from 0B to 256KiB"),
             "4KiB",
             "The largest value that a watch event contains. For a larger value, the event has" + " only the size.");
-    private static final Setting<Optional<UUID>> NEW_IDENTITY = Setting.optional(
-            "NEW_IDENTITY",
-            IDENTITY,
-            "Deletes all data of this worker and joins as a new worker, for example after a"
-                    + " restore. To confirm, set it to the database's current identity.");
-
     private static final List<Setting<?>> STORAGE = List.of(
+            POSTGRES_SCHEMA,
+            POSTGRES_LOSSLESS_FAILOVER,
             POSTGRES_ALLOW_DATA_LOSS,
             STORAGE_THREADS,
             STALL_LIMIT,
@@ -112,8 +120,7 @@ record WorkerSettings(
             PURGE_AFTER,
             WATCH_HISTORY_KEYS,
             WATCH_HISTORY_SIZE,
-            WATCH_VALUE_SIZE,
-            NEW_IDENTITY);
+            WATCH_VALUE_SIZE);
 
     static final SettingGroup GROUP = new SettingGroup(
             "Worker",
@@ -128,7 +135,10 @@ record WorkerSettings(
         return new WorkerSettings(
                 ServerSettings.read(configuration),
                 new PostgresSettings(configuration),
-                configuration.get(POSTGRES_ALLOW_DATA_LOSS) ? store.allowingDataLoss() : store,
+                store.withDatabase(new StoreSettings.Database(
+                        configuration.get(POSTGRES_SCHEMA),
+                        configuration.get(POSTGRES_LOSSLESS_FAILOVER),
+                        configuration.get(POSTGRES_ALLOW_DATA_LOSS))),
                 configuration.get(STORAGE_THREADS),
                 new LaneEnvironment.Tuning(
                         configuration.get(STALL_LIMIT).toMillis(),
@@ -138,8 +148,7 @@ record WorkerSettings(
                 new ChangeFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
-                        Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
-                configuration.get(NEW_IDENTITY));
+                        Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))));
     }
 
     private static ConsensusSettings consensus(Configuration configuration) {
@@ -175,7 +184,7 @@ record WorkerSettings(
     /** Whether this worker may lose its data, and contacts no other node. Such a worker does not wait for others. */
     boolean isLoneTestWorker() {
         ClusterSettings cluster = server.cluster();
-        return store.allowDataLoss()
+        return store.database().allowDataLoss()
                 && cluster.seedNodes().equals(List.of(new HostPort(cluster.host(), cluster.port())));
     }
 }

@@ -173,11 +173,7 @@ final class WorkerState {
 
         DatabaseLineage lineage() {
             return new DatabaseLineage(
-                    atStart.identity(),
-                    atStart.incarnation(),
-                    atStart.nonce(),
-                    atStart.timeline(),
-                    retiredCommits + sum());
+                    atStart.identity(), atStart.incarnation(), atStart.nonce(), retiredCommits + sum());
         }
 
         private long sum() {

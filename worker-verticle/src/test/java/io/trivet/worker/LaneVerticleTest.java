@@ -59,7 +59,7 @@ class LaneVerticleTest {
                             1,
                             new StoreContext(
                                     vertx, new PostgresLogin(settings.postgres()), settings.store(), scheduler),
-                            new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 1, 0), List.of(0L)),
+                            new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 0), List.of(0L)),
                             membership.directory(),
                             settings.tuning(),
                             new LaneEvents(

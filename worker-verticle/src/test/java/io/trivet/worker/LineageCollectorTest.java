@@ -83,7 +83,7 @@ final class LineageCollectorTest {
                         checkAgainst(seen).cause())
                 .getMessage();
         assertTrue(message.contains(reason), message);
-        assertTrue(message.contains("NEW_IDENTITY=" + OWN.identity()), message);
+        assertTrue(message.contains("'trivet refill'"), message);
     }
 
     @Test
@@ -121,12 +121,7 @@ final class LineageCollectorTest {
 
     @Test
     void rejectsTheSameStartWithAnotherNonce() {
-        assertRejected(new DatabaseLineage(OWN.identity(), 5, OWN.nonce() + 1, 1, 90), "with a copy of its database");
-    }
-
-    @Test
-    void rejectsAnotherTimeline() {
-        assertRejected(new DatabaseLineage(OWN.identity(), 4, 1, 2, 90), "failed over");
+        assertRejected(new DatabaseLineage(OWN.identity(), 5, OWN.nonce() + 1, 90), "with a copy of its database");
     }
 
     /** The backup dates from a time when the cluster had no other workers. */

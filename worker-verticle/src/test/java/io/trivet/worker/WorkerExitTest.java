@@ -29,6 +29,6 @@ final class WorkerExitTest {
     void doesNotSuggestErasingADatabaseInUse() {
         exit.databaseTakenOver("another process has started on its database");
         assertTrue(messages.get(0).contains("another process has started on its database"));
-        assertFalse(messages.get(0).contains("NEW_IDENTITY"));
+        assertFalse(messages.get(0).contains("refill"));
     }
 }

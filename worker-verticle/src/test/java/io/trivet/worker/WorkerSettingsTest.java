@@ -8,12 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.worker.store.PostgresLogin;
+import io.trivet.worker.store.StoreSettings;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class WorkerSettingsTest {
@@ -44,8 +43,9 @@ final class WorkerSettingsTest {
         assertEquals(500, settings.tuning().consensus().limits().cachedKeys());
         assertEquals(64 << 20, settings.tuning().consensus().limits().packedBytes());
         assertEquals(600_000, settings.tuning().consensus().times().retention().purgeGraceMillis());
-        assertEquals(Optional.empty(), settings.identityToReset());
-        assertFalse(settings.store().allowDataLoss());
+        assertEquals(
+                new StoreSettings.Database("public", false, false),
+                settings.store().database());
     }
 
     @Test
@@ -91,16 +91,20 @@ final class WorkerSettingsTest {
 
     @Test
     void dataLossCanBeAllowed() {
-        assertTrue(read(json().put("POSTGRES_ALLOW_DATA_LOSS", true)).store().allowDataLoss());
+        assertTrue(read(json().put("POSTGRES_ALLOW_DATA_LOSS", true))
+                .store()
+                .database()
+                .allowDataLoss());
     }
 
     @Test
-    void newIdentityMustBeAUuid() {
-        UUID identity = new UUID(1, 2);
+    void theSchemaMustBeAPlainName() {
         assertEquals(
-                Optional.of(identity),
-                read(json().put("NEW_IDENTITY", identity.toString())).identityToReset());
-        assertTrue(refused(json().put("NEW_IDENTITY", "w1")).contains("is not a UUID"));
+                "kv_1",
+                read(json().put("POSTGRES_SCHEMA", "kv_1")).store().database().schema());
+        for (String name : List.of("a,b", "a\"b", "Trivet", "pg_temp", "$user", "1a", "a".repeat(33))) {
+            assertTrue(refused(json().put("POSTGRES_SCHEMA", name)).contains("is not a name of up to 32"), name);
+        }
     }
 
     @Test

@@ -136,14 +136,19 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
      * @param heartbeat builds this node's heartbeat for a session id
      */
     public Future<Void> join(Function<String, Heartbeat> heartbeat) {
+        return observe().onSuccess(joined -> {
+            publisher.start(() -> relayNodes.remember(connection.session().map(heartbeat)));
+            relays.start();
+        });
+    }
+
+    /** Receives heartbeats and cluster maps, but publishes no heartbeats. So no other node lists this process. */
+    public Future<Void> observe() {
         connection.subscribe(EventBusAddresses.HEARTBEATS, main, this::receiveHeartbeat);
         connection.subscribe(EventBusAddresses.MAPS, main, maps::receivePublished);
         connection.listen(EventBusAddresses.HEARTBEAT_ENDPOINT, main, this::receiveHeartbeat);
         connection.listen(EventBusAddresses.RELAY_ENDPOINT, main, relays::receive);
-        return connection.start(vertx).onSuccess(joined -> {
-            publisher.start(() -> relayNodes.remember(connection.session().map(heartbeat)));
-            relays.start();
-        });
+        return connection.start(vertx);
     }
 
     /** Publishes an extra heartbeat, if this node has joined. */

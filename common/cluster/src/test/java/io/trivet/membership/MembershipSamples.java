@@ -34,7 +34,7 @@ public final class MembershipSamples {
     }
 
     public static DatabaseLineage lineage(int worker, long incarnation, long commitCount) {
-        return new DatabaseLineage(identity(worker), incarnation, 100 * worker + incarnation, 1, commitCount);
+        return new DatabaseLineage(identity(worker), incarnation, 100 * worker + incarnation, commitCount);
     }
 
     /** Workers 0, 1 and 2 hold every partition. The preferred leader of partition p is p modulo 3. */

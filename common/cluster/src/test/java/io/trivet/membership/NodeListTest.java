@@ -56,7 +56,7 @@ final class NodeListTest implements NodeList.Listener {
     }
 
     private static Optional<DatabaseLineage> lineage(long incarnation) {
-        return Optional.of(new DatabaseLineage(new UUID(1, 1), incarnation, 7, 1, 0));
+        return Optional.of(new DatabaseLineage(new UUID(1, 1), incarnation, 7, 0));
     }
 
     @Test

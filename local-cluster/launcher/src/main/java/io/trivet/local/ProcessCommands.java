@@ -170,8 +170,10 @@ final class ProcessCommands {
             List<String> command = new ArrayList<>(List.of("psql", "-h", access.host(), "-p", access.port() + ""));
             command.addAll(List.of("-U", access.user(), "-d", access.database()));
             command.addAll(arguments);
+            String schema = directory.extraSettings(context.worker(name)).getString("POSTGRES_SCHEMA", "public");
+            String options = "-c search_path=" + schema + " " + System.getenv().getOrDefault("PGOPTIONS", "");
             try {
-                return runAttached(command, Map.of("PGPASSWORD", access.password()));
+                return runAttached(command, Map.of("PGPASSWORD", access.password(), "PGOPTIONS", options));
             } catch (IOException notInstalled) {
                 throw new UserError(
                         "psql is not installed. Install it, or connect another client to this URL:\n" + access.url());

@@ -32,7 +32,7 @@ class CliUsageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"get", "server", "local", "users", "certs"})
+    @ValueSource(strings = {"get", "server", "refill", "local", "users", "certs"})
     void theHelpListsEveryKindOfCommand(String command) {
         String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "--help").out();
         assertTrue(help.contains("\n  " + command + " "), help);

@@ -3,37 +3,72 @@ package io.trivet.worker.store;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
+import io.vertx.pgclient.PgException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 
-/** Creates the tables of {@code schema.sql} in an empty database, and rejects a database with any other schema. */
+/** Creates the tables of {@code schema.sql} in an empty schema, and rejects the tables of any other version. */
 final class DatabaseSchema {
-    /** The versions of releases start at 100. Lower versions belong to development builds. */
-    private static final int VERSION = 100;
+    /** The versions of releases start at 101. Lower versions belong to development builds. */
+    private static final int VERSION = 101;
+
+    /** PostgreSQL's codes for a missing privilege, and for a schema that exists although the user cannot see it. */
+    private static final List<String> NOT_PERMITTED = List.of("42501", "42P06");
 
     private DatabaseSchema() {}
 
+    /** Asks first, because even {@code create schema if not exists} needs the right to create schemas. */
+    static Future<Void> createSchemaIfMissing(PgConnection connection, String schema) {
+        return isTrue(connection, "select current_schema() is not null")
+                .compose(exists -> exists
+                        ? Future.succeededFuture()
+                        : create(connection, schema, "create schema \"" + schema + "\""));
+    }
+
     /** The caller must hold the ownership lock. */
-    static Future<Void> createOrCheck(PgConnection connection) {
+    static Future<Void> createOrCheck(PgConnection connection, String schema) {
+        String firstRow = "insert into node (schema_version, timeline) values (%d, %s)"
+                .formatted(VERSION, FailoverCheck.TIMELINE);
+        return hasTables(connection)
+                .compose(exists -> exists ? check(connection) : create(connection, schema, script() + firstRow));
+    }
+
+    static Future<Boolean> hasTables(PgConnection connection) {
+        return isTrue(connection, "select to_regclass('node') is not null");
+    }
+
+    private static Future<Boolean> isTrue(PgConnection connection, String query) {
         return connection
-                .query("select to_regclass('node') is not null")
+                .query(query)
                 .execute()
-                .map(found -> found.iterator().next().getBoolean(0))
-                .compose(exists -> exists ? check(connection) : create(connection));
+                .map(found -> found.iterator().next().getBoolean(0));
     }
 
     /** Statements in one query string form one transaction, so a crash cannot leave half of the tables. */
-    private static Future<Void> create(PgConnection connection) {
+    private static Future<Void> create(PgConnection connection, String schema, String statements) {
         return connection
-                .query(script() + "insert into node (schema_version) values (" + VERSION + ")")
+                .query(statements)
                 .execute()
+                .recover(cause -> Future.failedFuture(explainRights(cause, schema)))
                 .mapEmpty();
     }
 
-    private static Future<Void> check(PgConnection connection) {
+    private static Throwable explainRights(Throwable cause, String schema) {
+        if (cause instanceof PgException error && NOT_PERMITTED.contains(error.getSqlState())) {
+            return new StoreException(
+                    Kind.STATEMENT_FAILED,
+                    "the PostgreSQL user may not create the tables in the schema '" + schema + "' ("
+                            + error.getErrorMessage() + "). Create that schema with POSTGRES_USER as its owner,"
+                            + " or choose another POSTGRES_SCHEMA");
+        }
+        return cause;
+    }
+
+    static Future<Void> check(PgConnection connection) {
         return connection
                 .query("select schema_version from node")
                 .execute()

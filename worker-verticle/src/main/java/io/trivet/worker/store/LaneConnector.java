@@ -14,8 +14,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <ol>
  *   <li>Check the lineage, so that a replaced process stops before it disturbs its successor.
+ *   <li>Run the {@link FailoverCheck}.
  *   <li>Terminate the lane's earlier sessions.
- *   <li>Raise the {@link Fence}. From then on, no statement of an earlier connection can commit.
+ *   <li>Raise the {@link Fence}. From then on, no statement of an earlier connection can commit. Raising it also
+ *       waits until a synchronous standby has all earlier commits, including those of the terminated sessions.
  *   <li>Check the lineage again, and only then recover the log and read the stored state.
  * </ol>
  */
@@ -67,8 +69,10 @@ final class LaneConnector {
     }
 
     private Future<Connected> connect(PgConnection commits) {
-        return PostgresServerCheck.requireDurability(commits, context.settings().allowDataLoss())
+        return PostgresServerCheck.requireDurability(commits, context.settings().database())
                 .compose(checked -> LineageQuery.requireSameDatabase(commits, known))
+                .compose(
+                        own -> FailoverCheck.require(commits, context.settings().database()))
                 .compose(own -> OldSessionTerminator.terminateSessions(commits, OldSessionTerminator.lanePrefix(lane)))
                 .compose(ended -> PostgresServerCheck.requireDiskSpace(commits))
                 .compose(checked -> Fence.raise(commits, lane))
@@ -81,12 +85,10 @@ final class LaneConnector {
 
     private Future<Connected> prepare(PgConnection commits, Fence fence, DatabaseLineage lineage) {
         Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
-        Future<Map<String, PreparedStatement>> forReads = open(
-                        OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS.size())
-                .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.READ_STATEMENTS));
-        Future<Map<String, PreparedStatement>> forScans = open(
-                        OldSessionTerminator.scanLabel(lane), StoreQueries.SCAN_STATEMENTS.size())
-                .compose(connection -> PostgresConnections.prepare(connection, StoreQueries.SCAN_STATEMENTS));
+        Future<Map<String, PreparedStatement>> forReads =
+                openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS);
+        Future<Map<String, PreparedStatement>> forScans =
+                openForQueries(OldSessionTerminator.scanLabel(lane), StoreQueries.SCAN_STATEMENTS);
         return Future.join(forCommits, forReads, forScans)
                 .compose(all -> new FencedQuery.Executor(forScans.result(), fence)
                         .of(new AcceptorStateTable.LoadQuery())
@@ -99,6 +101,14 @@ final class LaneConnector {
                         forReads.result(),
                         forScans.result(),
                         acceptorStates.get(0)));
+    }
+
+    /** One address may lead to several servers. A standby would pass the fence, and then return old rows. */
+    private Future<Map<String, PreparedStatement>> openForQueries(String label, List<String> statements) {
+        return open(label, statements.size())
+                .compose(connection -> FailoverCheck.require(
+                                connection, context.settings().database())
+                        .compose(primary -> PostgresConnections.prepare(connection, statements)));
     }
 
     private Future<PgConnection> open(String label, int pipelined) {

@@ -6,14 +6,12 @@ import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
+import java.util.Optional;
 
 /** Reads the {@link DatabaseLineage} of the worker's own database. */
 final class LineageQuery {
-    /** Takes the timeline from the current WAL file, because the control file can lag behind after a failover. */
     static final String SQL = """
-            select identity, incarnation, nonce,
-              ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::bigint as timeline,
-              (select coalesce(sum(beat), 0)::bigint from fences) as beat
+            select identity, incarnation, nonce, (select coalesce(sum(beat), 0)::bigint from fences) as beat
             from node""";
 
     private LineageQuery() {}
@@ -28,28 +26,23 @@ final class LineageQuery {
 
     static DatabaseLineage read(Row found) {
         return new DatabaseLineage(
-                found.getUUID("identity"),
-                found.getLong("incarnation"),
-                found.getLong("nonce"),
-                found.getLong("timeline"),
-                found.getLong("beat"));
+                found.getUUID("identity"), found.getLong("incarnation"), found.getLong("nonce"), found.getLong("beat"));
     }
 
     /** Fails if the database was replaced, restored or taken over since this process started. */
     static Future<DatabaseLineage> requireSameDatabase(PgConnection connection, DatabaseLineage known) {
-        return read(connection).compose(found -> compare(known, found));
+        return read(connection).map(found -> compare(known, found));
     }
 
-    private static Future<DatabaseLineage> compare(DatabaseLineage known, DatabaseLineage found) {
+    private static DatabaseLineage compare(DatabaseLineage known, DatabaseLineage found) {
         if (!found.identity().equals(known.identity())) {
-            return notOurs("the database was replaced with another worker's database");
+            throw new StoreException(Kind.NOT_OURS, "the database was replaced with another worker's database");
         }
-        return RestoredDatabaseCheck.checkOnReconnect(known, found)
-                .map(LineageQuery::notOurs)
-                .orElseGet(() -> Future.succeededFuture(found));
-    }
-
-    private static Future<DatabaseLineage> notOurs(String reason) {
-        return Future.failedFuture(new StoreException(Kind.NOT_OURS, reason));
+        Optional<String> mismatch = RestoredDatabaseCheck.checkOnReconnect(known, found);
+        if (mismatch.isPresent()) {
+            boolean takenOver = found.incarnation() > known.incarnation();
+            throw new StoreException(takenOver ? Kind.NOT_OURS : Kind.OUTDATED, mismatch.get());
+        }
+        return found;
     }
 }

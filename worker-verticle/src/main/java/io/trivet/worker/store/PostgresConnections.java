@@ -14,7 +14,8 @@ final class PostgresConnections {
     private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
     static final Map<String, String> SESSION_SETTINGS = Map.ofEntries(
-            Map.entry("search_path", "public"),
+            // POSTGRES_SCHEMA replaces this default.
+            Map.entry("search_path", StoreSettings.Database.DEFAULT.schema()),
             Map.entry("client_min_messages", "error"),
             // Fencing relies on row locks, not on snapshots.
             Map.entry("default_transaction_isolation", "read committed"),
@@ -39,14 +40,16 @@ final class PostgresConnections {
     private PostgresConnections() {}
 
     /**
-     * @param label the session's {@code application_name}, by which {@link OldSessionTerminator} finds it
+     * @param label starts the session's {@code application_name}, by which {@link OldSessionTerminator} finds it
      * @param pipelined the maximum number of statements in flight
      */
     static Future<PgConnection> open(StoreContext context, String label, int pipelined) {
         PgConnectOptions server = context.server().get();
         Map<String, String> session = new HashMap<>(server.getProperties());
         session.putAll(SESSION_SETTINGS);
-        session.put("application_name", label);
+        String schema = context.settings().database().schema();
+        session.put("search_path", schema);
+        session.put("application_name", label + OldSessionTerminator.BEFORE_SCHEMA + schema);
         PgConnectOptions options = new PgConnectOptions(server)
                 .setProperties(session)
                 .setCachePreparedStatements(false)

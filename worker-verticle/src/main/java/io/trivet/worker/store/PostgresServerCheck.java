@@ -42,15 +42,15 @@ final class PostgresServerCheck {
      *
      * @return the unsafe settings that were tolerated
      */
-    static Future<List<String>> requireDurability(PgConnection connection, boolean allowDataLoss) {
+    static Future<List<String>> requireDurability(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(READ_SETTINGS)
                 .execute()
                 .recover(StoreException::failedFuture)
-                .map(found -> evaluate(found.iterator().next(), allowDataLoss));
+                .map(found -> evaluate(found.iterator().next(), database));
     }
 
-    private static List<String> evaluate(Row settings, boolean allowDataLoss) {
+    private static List<String> evaluate(Row settings, StoreSettings.Database database) {
         int major = settings.getInteger("version") / PER_MAJOR;
         if (major < OLDEST) {
             throw new StoreException(
@@ -58,10 +58,16 @@ final class PostgresServerCheck {
                     "PostgreSQL " + major + " is too old. Use version " + OLDEST + " to " + NEWEST_TESTED);
         }
         if (settings.getBoolean("standby")) {
-            throw new StoreException(Kind.STATEMENT_FAILED, "the PostgreSQL server is a read-only standby");
+            throw new StoreException(
+                    Kind.STATEMENT_FAILED,
+                    "the PostgreSQL server is a read-only standby. Promote it, or set POSTGRES_HOST to the primary");
         }
         List<String> unsafeSettings = unsafeSettings(settings);
-        if (!unsafeSettings.isEmpty() && !allowDataLoss) {
+        String level = settings.getString("synchronous_commit");
+        if (database.losslessFailover() && List.of("local", "remote_write").contains(level)) {
+            unsafeSettings.add("synchronous_commit is " + level + ", but POSTGRES_LOSSLESS_FAILOVER needs 'on'");
+        }
+        if (!unsafeSettings.isEmpty() && !database.allowDataLoss()) {
             throw new StoreException(
                     Kind.UNSUPPORTED,
                     "PostgreSQL can lose committed data: " + String.join(", ", unsafeSettings)

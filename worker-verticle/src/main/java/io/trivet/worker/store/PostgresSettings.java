@@ -18,14 +18,13 @@ public final class PostgresSettings {
             Setting.of("POSTGRES_HOST", SettingType.TEXT, "127.0.0.1", "The host of this worker's PostgreSQL server.");
     private static final Setting<Integer> POSTGRES_PORT =
             Setting.of("POSTGRES_PORT", SettingType.PORT, "5432", "The port of PostgreSQL.");
-    private static final Setting<String> POSTGRES_DATABASE = Setting.of(
-            "POSTGRES_DATABASE",
+    private static final Setting<String> POSTGRES_DATABASE =
+            Setting.of("POSTGRES_DATABASE", SettingType.TEXT, "trivet", "The database that holds `POSTGRES_SCHEMA`.");
+    private static final Setting<String> POSTGRES_USER = Setting.of(
+            "POSTGRES_USER",
             SettingType.TEXT,
             "trivet",
-            "The database of this worker. Never share it with another worker, copy it, or restore"
-                    + " it from a backup.");
-    private static final Setting<String> POSTGRES_USER = Setting.of(
-            "POSTGRES_USER", SettingType.TEXT, "trivet", "The PostgreSQL user, which must own the database.");
+            "The PostgreSQL user, which must own the database or the schema.");
     private static final Setting<Optional<String>> POSTGRES_PASSWORD = Setting.optional(
                     "POSTGRES_PASSWORD", SettingType.TEXT, "The password of the PostgreSQL user.")
             .asSecret();

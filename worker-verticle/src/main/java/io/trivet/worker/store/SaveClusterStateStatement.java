@@ -20,13 +20,11 @@ final class SaveClusterStateStatement implements FencedStatement {
               update node set map_version = $4, map = $5 from f where map_version < $4
             ), l as (
               insert into lives
-              select i.* from f, unnest($6::uuid[], $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[])
-                as i(identity, incarnation, nonce, timeline, beat)
+              select i.* from f, unnest($6::uuid[], $7::bigint[], $8::bigint[], $9::bigint[])
+                as i(identity, incarnation, nonce, beat)
               on conflict (identity) do update set
                 incarnation = greatest(excluded.incarnation, lives.incarnation),
                 nonce = case when excluded.incarnation > lives.incarnation then excluded.nonce else lives.nonce end,
-                timeline = case
-                  when excluded.incarnation > lives.incarnation then excluded.timeline else lives.timeline end,
                 beat = greatest(excluded.beat, lives.beat)
               where excluded.incarnation > lives.incarnation or excluded.beat > lives.beat
             )
@@ -62,7 +60,6 @@ final class SaveClusterStateStatement implements FencedStatement {
                 .addValue(seen.stream().map(DatabaseLineage::identity).toArray(UUID[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::incarnation).toArray(Long[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::nonce).toArray(Long[]::new))
-                .addValue(seen.stream().map(DatabaseLineage::timeline).toArray(Long[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::commitCount).toArray(Long[]::new));
     }
 

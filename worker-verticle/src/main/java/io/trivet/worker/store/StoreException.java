@@ -18,8 +18,10 @@ public final class StoreException extends RuntimeException {
         STATEMENT_FAILED,
         /** Another connection has raised the fence. Reconnect, which reveals whether another process did so. */
         FENCED,
-        /** The database was replaced, restored or taken over by another process. Exit. */
+        /** The database was replaced, or taken over by another process. Exit. */
         NOT_OURS,
+        /** The database may lack acknowledged commits, after a restore or a failover. Exit. */
+        OUTDATED,
         /** An I/O error, which may be transient. Reconnect, but exit if it keeps happening. */
         DISK_ERROR,
         /** Stored data is permanently unreadable. Exit, so that other workers take over. */

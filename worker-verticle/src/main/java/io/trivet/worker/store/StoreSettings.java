@@ -1,14 +1,13 @@
 package io.trivet.worker.store;
 
 /**
- * The limits and timeouts of a store. Only {@code allowDataLoss} affects safety.
+ * The limits and timeouts of a store. Only {@code database} affects safety.
  *
  * @param maxBatchDelayMillis the longest time that a busy lane delays a statement to grow its batch
  * @param batchRows the row limit of a statement, which a single write may exceed
  * @param batchBytes a statement accepts no more writes once it has this size
  * @param cleanupRows the number of rows that {@link DroppedRowCleanup} deletes at a time
  * @param responseTimeoutSeconds a connection that does not respond for this long counts as lost
- * @param allowDataLoss whether to accept a server that can lose commits
  */
 public record StoreSettings(
         int maxBatchDelayMillis,
@@ -17,10 +16,20 @@ public record StoreSettings(
         int cleanupRows,
         int responseTimeoutSeconds,
         long connectTimeoutMillis,
-        boolean allowDataLoss,
+        Database database,
         Log log) {
     public static final StoreSettings DEFAULT =
-            new StoreSettings(6, 256, 1 << 20, 500, 10, 15_000, false, Log.within(Log.MAX_HEAP_BYTES));
+            new StoreSettings(6, 256, 1 << 20, 500, 10, 15_000, Database.DEFAULT, Log.within(Log.MAX_HEAP_BYTES));
+
+    /**
+     * Where the tables are, and how far the worker trusts their server.
+     *
+     * @param losslessFailover whether to accept a promoted standby
+     * @param allowDataLoss whether to accept a server that can lose commits
+     */
+    public record Database(String schema, boolean losslessFailover, boolean allowDataLoss) {
+        public static final Database DEFAULT = new Database("public", false, false);
+    }
 
     /**
      * The limits of a lane's {@link RowLog}.
@@ -52,15 +61,15 @@ public record StoreSettings(
         }
     }
 
-    public StoreSettings allowingDataLoss() {
-        return with(true, log);
+    public StoreSettings withDatabase(Database other) {
+        return with(other, log);
     }
 
     public StoreSettings withLog(Log other) {
-        return with(allowDataLoss, other);
+        return with(database, other);
     }
 
-    private StoreSettings with(boolean dataLoss, Log logLimits) {
+    private StoreSettings with(Database ownDatabase, Log logLimits) {
         return new StoreSettings(
                 maxBatchDelayMillis,
                 batchRows,
@@ -68,7 +77,7 @@ public record StoreSettings(
                 cleanupRows,
                 responseTimeoutSeconds,
                 connectTimeoutMillis,
-                dataLoss,
+                ownDatabase,
                 logLimits);
     }
 }

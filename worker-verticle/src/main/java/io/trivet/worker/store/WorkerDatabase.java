@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class WorkerDatabase {
     public interface Listener {
         /** The worker must exit: another process has started on this database, or the database was replaced. */
-        void onOwnershipLost(String reason);
+        void onOwnershipLost(StoreException reason);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDatabase.class);
@@ -51,29 +51,27 @@ public final class WorkerDatabase {
     /**
      * Terminates the sessions of earlier processes, checks the schema and runs the {@link WorkerStartupTransaction}.
      * On failure, the {@link StoreException.Kind} tells whether to retry.
-     *
-     * @param identityToReset if the database has this identity, it is erased and gets a new identity
      */
-    public static Future<WorkerDatabase> open(
-            StoreContext context, int lanes, Optional<UUID> identityToReset, Listener listener) {
+    public static Future<WorkerDatabase> open(StoreContext context, int lanes, Listener listener) {
         return PostgresConnections.open(context, OldSessionTerminator.LOCK_LABEL, 1)
-                .compose(connection -> start(context, connection, lanes, identityToReset)
+                .compose(connection -> start(context, connection, lanes)
                         .map(startState -> new WorkerDatabase(context, listener, startState, connection))
                         .onFailure(cause -> PostgresConnections.close(connection)));
     }
 
-    private static Future<StartState> start(
-            StoreContext context, PgConnection connection, int lanes, Optional<UUID> identityToReset) {
+    private static Future<StartState> start(StoreContext context, PgConnection connection, int lanes) {
         WorkerStartupTransaction startup = new WorkerStartupTransaction(connection, lanes);
-        return PostgresServerCheck.requireDurability(
-                        connection, context.settings().allowDataLoss())
+        StoreSettings.Database settings = context.settings().database();
+        return PostgresServerCheck.requireDurability(connection, settings)
                 .onSuccess(WorkerDatabase::warn)
-                .compose(checked -> OldSessionTerminator.seizeLock(connection))
+                .compose(checked -> DatabaseSchema.createSchemaIfMissing(connection, settings.schema()))
+                .compose(created -> OldSessionTerminator.seizeLock(connection))
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
-                .compose(ended -> DatabaseSchema.createOrCheck(connection))
+                .compose(ended -> DatabaseSchema.createOrCheck(connection, settings.schema()))
+                .compose(installed -> FailoverCheck.require(connection, settings))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .compose(installed -> startup.execute(nonce(), identityToReset)
+                .compose(checked -> startup.execute(nonce())
                         .compose(state -> startup.recoverLogs().map(state))
                         .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .recover(StoreException::failedFuture);
@@ -147,10 +145,10 @@ public final class WorkerDatabase {
     }
 
     private void onRelockFailed(StoreException cause) {
-        if (cause.kind() != StoreException.Kind.NOT_OURS) {
+        if (cause.kind() != StoreException.Kind.NOT_OURS && cause.kind() != StoreException.Kind.OUTDATED) {
             scheduleRelock();
         } else if (!closed) {
-            listener.onOwnershipLost(cause.getMessage());
+            listener.onOwnershipLost(cause);
         }
     }
 

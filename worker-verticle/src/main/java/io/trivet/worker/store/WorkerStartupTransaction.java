@@ -30,9 +30,6 @@ final class WorkerStartupTransaction {
     private static final String ALL_COMMITS = "select lane, beat from fences";
     private static final String COUNT_START = "update node set incarnation = incarnation + 1, nonce = $1 returning map";
 
-    private static final String RESET_IDENTITY =
-            "update node set identity = gen_random_uuid(), incarnation = 0 where identity = $1 returning identity";
-
     private static final String SEEN_LINEAGES = "select * from lives";
 
     private final PgConnection connection;
@@ -47,18 +44,17 @@ final class WorkerStartupTransaction {
     /**
      * @param nonce must not be zero, which means "no session"
      */
-    Future<WorkerDatabase.StartState> execute(long nonce, Optional<UUID> identityToReset) {
+    Future<WorkerDatabase.StartState> execute(long nonce) {
         return connection
                 .begin()
-                .compose(transaction -> runStatements(nonce, identityToReset)
+                .compose(transaction -> runStatements(nonce)
                         .compose(state -> transaction.commit().map(state)))
                 .recover(StoreException::failedFuture);
     }
 
-    private Future<WorkerDatabase.StartState> runStatements(long nonce, Optional<UUID> identityToReset) {
+    private Future<WorkerDatabase.StartState> runStatements(long nonce) {
         return Fence.raiseAll(connection, lanes)
-                .compose(raised -> identityToReset.map(this::resetIdentity).orElse(Future.succeededFuture()))
-                .compose(done -> run(ALL_COMMITS)
+                .compose(raised -> run(ALL_COMMITS)
                         .onSuccess(found -> found.forEach(row -> commitCounts.put(row.getInteger(0), row.getLong(1)))))
                 .compose(done -> run(COUNT_START, nonce))
                 .compose(counted -> read(map(counted)));
@@ -82,22 +78,12 @@ final class WorkerStartupTransaction {
                                         lineage, laneCommits(laneCommits), map, seen(seen)))));
     }
 
-    /** Erases all promises and rows if the database has this identity. The cluster map is kept. */
-    private Future<Void> resetIdentity(UUID identity) {
-        return run(RESET_IDENTITY, identity)
-                .compose(found -> found.size() == 0
-                        ? Future.succeededFuture()
-                        : run("delete from partitions")
-                                .compose(emptied -> run("truncate log, rows"))
-                                .mapEmpty());
-    }
-
     private Future<RowSet<Row>> run(String sql, Object... parameters) {
         return connection.preparedQuery(sql).execute(Tuple.from(parameters));
     }
 
-    private static Optional<ClusterMap> map(RowSet<Row> counted) {
-        return Optional.ofNullable(counted.iterator().next().getBuffer("map"))
+    static Optional<ClusterMap> map(RowSet<Row> node) {
+        return Optional.ofNullable(node.iterator().next().getBuffer("map"))
                 .map(bytes -> ClusterMapCodec.decode(bytes.getBytes()));
     }
 

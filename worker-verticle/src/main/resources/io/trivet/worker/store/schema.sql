@@ -2,12 +2,14 @@
 -- No table lets vacuum truncate it, because that would block other statements.
 
 -- One row: the database's identity, its number of starts (incarnation), and the newest saved cluster map.
+-- timeline is the last PostgreSQL timeline that the worker has accepted; see FailoverCheck.java.
 create table node (
   only_one boolean primary key default true check (only_one),
   schema_version int not null,
   identity uuid not null default gen_random_uuid(),
   incarnation bigint not null default 0,
   nonce bigint not null default 0,
+  timeline bigint not null default 1,
   map_version bigint not null default 0,
   map bytea
 ) with (fillfactor = 50, vacuum_truncate = off);
@@ -17,7 +19,6 @@ create table lives (
   identity uuid primary key,
   incarnation bigint not null,
   nonce bigint not null,
-  timeline bigint not null,
   beat bigint not null
 ) with (fillfactor = 50, vacuum_truncate = off);
 

@@ -10,7 +10,6 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DroppedRowCleanupIT {
     private static final int P = 4;
     private static final String LEFT = "select 1 where (select count(*) from rows) = ";
-    private static final StoreSettings SMALL_PAGES =
-            new StoreSettings(6, 256, 1 << 20, 10, 10, 15_000, false, StoreSettings.DEFAULT.log());
+    private static final StoreSettings SMALL_PAGES = new StoreSettings(
+            6, 256, 1 << 20, 10, 10, 15_000, StoreSettings.Database.DEFAULT, StoreSettings.DEFAULT.log());
 
     private TestDatabase database;
 
@@ -44,7 +43,7 @@ class DroppedRowCleanupIT {
 
     @Test
     void deletesOldRowsPageByPage() {
-        EventLoopStore store = database.start(1, SMALL_PAGES, Optional.empty()).connect();
+        EventLoopStore store = database.start(1, SMALL_PAGES).connect();
         fill(store, P, 35);
         fill(store, P + 1, 5);
         clear(store, P);
@@ -59,13 +58,13 @@ class DroppedRowCleanupIT {
 
     @Test
     void resumesAfterARestart() {
-        WorkerRun first = database.start(1, SMALL_PAGES, Optional.empty());
+        WorkerRun first = database.start(1, SMALL_PAGES);
         EventLoopStore store = first.connect();
         fill(store, P, 100);
         fill(store, P + 1, 5);
         clear(store, P);
         await(store.close());
-        EventLoopStore next = database.start(1, SMALL_PAGES, Optional.empty()).connect();
+        EventLoopStore next = database.start(1, SMALL_PAGES).connect();
         database.await(LEFT + 5);
         fill(next, P, 2);
         assertEquals(List.of("key-0", "key-1"), database.keys().subList(0, 2));

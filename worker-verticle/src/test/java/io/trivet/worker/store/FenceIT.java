@@ -181,14 +181,13 @@ class FenceIT {
         assertEquals(announced, await(process.connecting(0, announced)).lineageAtConnect());
         DatabaseLineage tooMuch = process.lineage(store.store().commitCount() + 1);
         assertEquals(
-                Kind.NOT_OURS,
+                Kind.OUTDATED,
                 StoreTestLoop.failure(process.connecting(0, tooMuch)).kind());
     }
 
     @Test
     void aPartitionOfAnotherLaneIsRefused() {
-        EventLoopStore store =
-                database.start(3, StoreSettings.DEFAULT, Optional.empty()).connect();
+        EventLoopStore store = database.start(3, StoreSettings.DEFAULT).connect();
         await(store.commit(write(-1, entry("map", 1, 1, "m"))));
         await(store.commit(write(3, entry("a", 1, 1, "v"))));
         assertThrows(IllegalArgumentException.class, () -> store.store().read(P, List.of()));

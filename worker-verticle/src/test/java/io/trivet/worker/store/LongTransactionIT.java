@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Tuple;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,7 +23,7 @@ class LongTransactionIT {
     @BeforeEach
     void openASnapshot(TestDatabase shared) {
         database = shared;
-        worker = database.start(1, RowLogTest.WITHOUT_CHECKPOINTS, Optional.empty());
+        worker = database.start(1, RowLogTest.WITHOUT_CHECKPOINTS);
         session = database.session(PostgresConnections.SESSION_SETTINGS);
         database.sql(database.session(), "begin isolation level repeatable read; select from node");
     }

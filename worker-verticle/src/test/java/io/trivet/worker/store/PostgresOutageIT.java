@@ -16,7 +16,6 @@ import io.trivet.worker.store.TestDatabase.WorkerRun;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +25,8 @@ class PostgresOutageIT {
     private static final int P = 4;
 
     /** The connect timeout must expire on a paused server, but not on a busy server. */
-    private static final StoreSettings SHORT_TIMEOUTS =
-            new StoreSettings(6, 256, 1 << 20, 500, 1, 3_000, false, StoreSettings.DEFAULT.log());
+    private static final StoreSettings SHORT_TIMEOUTS = new StoreSettings(
+            6, 256, 1 << 20, 500, 1, 3_000, StoreSettings.Database.DEFAULT, StoreSettings.DEFAULT.log());
 
     private final PostgresServer server = PostgresServer.temporary();
     private final TestDatabase database = new TestDatabase(server);
@@ -36,7 +35,7 @@ class PostgresOutageIT {
 
     @BeforeEach
     void start() {
-        process = database.start(1, StoreSettings.DEFAULT, Optional.empty());
+        process = database.start(1, StoreSettings.DEFAULT);
         store = process.connect();
     }
 
@@ -111,7 +110,7 @@ class PostgresOutageIT {
 
     @Test
     void aWriteTimesOutOnAPausedServer() {
-        WorkerRun impatient = database.start(1, SHORT_TIMEOUTS, Optional.empty());
+        WorkerRun impatient = database.start(1, SHORT_TIMEOUTS);
         EventLoopStore connected = impatient.connect();
         server.pause();
         Future<?> commit = connected.commit(write(P, entry("a", 1, 1, "v")));
@@ -133,8 +132,7 @@ class PostgresOutageIT {
 
     @Test
     void aQueryTimesOutOnAPausedServer() {
-        EventLoopStore connected =
-                database.start(1, SHORT_TIMEOUTS, Optional.empty()).connect();
+        EventLoopStore connected = database.start(1, SHORT_TIMEOUTS).connect();
         server.pause();
         assertEquals(
                 Kind.UNAVAILABLE, StoreTestLoop.failure(connected.checkFence()).kind());
@@ -149,7 +147,7 @@ class PostgresOutageIT {
             EventLoopStore connected = process.connect();
             database.sql(
                     "select pg_terminate_backend(pid, 5000) from pg_stat_activity where application_name = $1",
-                    session);
+                    session + " in public");
             connected
                     .loop()
                     .awaitThat(() ->

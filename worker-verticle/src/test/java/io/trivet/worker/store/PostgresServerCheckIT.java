@@ -45,8 +45,18 @@ class PostgresServerCheckIT {
             assertEquals(Kind.UNSUPPORTED, failure.kind());
             assertTrue(failure.getMessage().contains(setting + " is " + value), failure.getMessage());
         }
-        StoreSettings trusting = StoreSettings.DEFAULT.allowingDataLoss();
-        await(database.start(1, trusting, Optional.empty()).connect().checkFence());
+        StoreSettings trusting = StoreSettings.DEFAULT.withDatabase(new StoreSettings.Database("public", false, true));
+        await(database.start(1, trusting).connect().checkFence());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"local", "remote_write"})
+    void aLosslessFailoverNeedsCommitsThatWaitForTheStandby(String level) {
+        database.sql("alter role current_user set synchronous_commit = " + level);
+        StoreSettings lossless = StoreSettings.DEFAULT.withDatabase(new StoreSettings.Database("public", true, false));
+        String refusal = StoreTestLoop.failure(database.starting(1, lossless)).getMessage();
+        assertTrue(refusal.contains("synchronous_commit is " + level), refusal);
+        assertEquals(level, effectiveSetting(database.start().connect(), "synchronous_commit"));
     }
 
     /** A role's settings override the server's. */

@@ -19,8 +19,7 @@ class PostgresStoreWithLogIT extends StorageScanContract {
 
     @BeforeEach
     void connect(TestDatabase database) {
-        store = database.start(1, RowLogTest.WITHOUT_CHECKPOINTS, Optional.empty())
-                .connect();
+        store = database.start(1, RowLogTest.WITHOUT_CHECKPOINTS).connect();
     }
 
     /** Precedes each write with two writes of the lowest stamp. */

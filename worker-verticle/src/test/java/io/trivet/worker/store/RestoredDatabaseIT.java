@@ -117,7 +117,6 @@ class RestoredDatabaseIT {
         }
     }
 
-    /** A PostgreSQL failover that loses commits looks the same. */
     @Test
     void aRunningWorkerDoesNotReconnectToABackup() throws IOException {
         WorkerRun process = database.start();
@@ -130,7 +129,7 @@ class RestoredDatabaseIT {
         TestDatabase restored = new TestDatabase(backup);
         try {
             StoreException failure = StoreTestLoop.failure(process.connecting(0, announced));
-            assertEquals(Kind.NOT_OURS, failure.kind());
+            assertEquals(Kind.OUTDATED, failure.kind());
             assertTrue(failure.getMessage().contains("restored from a backup"), failure.getMessage());
             assertEquals(
                     1, restored.sql("select fence from fences where fence = 2").size(), "nothing was raised");

@@ -32,8 +32,8 @@ class RowLogModelIT {
             IntStream.range(0, 8).mapToObj(i -> Bytes.utf8("k" + i)).toList();
 
     /** With one row in each statement, every write has exactly one possible outcome. */
-    private static final StoreSettings TINY =
-            new StoreSettings(0, 1, 1 << 20, 500, 30, 15_000, false, new StoreSettings.Log(12 << 10, 1, 0));
+    private static final StoreSettings TINY = new StoreSettings(
+            0, 1, 1 << 20, 500, 30, 15_000, StoreSettings.Database.DEFAULT, new StoreSettings.Log(12 << 10, 1, 0));
 
     private final Random random = new Random(1);
     private final Map<Bytes, Row> model = new HashMap<>();
@@ -41,7 +41,7 @@ class RowLogModelIT {
 
     @Test
     void behavesLikeAMap(TestDatabase database) {
-        TestDatabase.WorkerRun worker = database.start(1, TINY, Optional.empty());
+        TestDatabase.WorkerRun worker = database.start(1, TINY);
         store = worker.connect();
         for (int round = 0; round < Integer.getInteger("trivet.log.rounds", 300); round++) {
             await(Future.all(Stream.generate(this::randomCall).limit(8).toList()));

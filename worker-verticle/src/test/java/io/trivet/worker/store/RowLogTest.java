@@ -52,7 +52,7 @@ class RowLogTest {
     }
 
     private void start(StoreSettings settings) {
-        worker = database.start(1, settings, Optional.empty());
+        worker = database.start(1, settings);
         store = worker.connect();
     }
 
@@ -115,7 +115,7 @@ class RowLogTest {
         start(WITHOUT_CHECKPOINTS);
         writeSteps(60, 70);
 
-        worker = database.start(2, WITHOUT_CHECKPOINTS, Optional.empty());
+        worker = database.start(2, WITHOUT_CHECKPOINTS);
         store = worker.connect(P, worker.startState().lineage());
 
         assertStep(70);
@@ -209,15 +209,12 @@ class RowLogTest {
     }
 
     @Test
-    void aNewIdentityErasesTheLog() {
+    void aRefillErasesTheLog() {
         start(WITHOUT_CHECKPOINTS);
         writeSteps(1, 5);
 
-        store = database.start(
-                        1,
-                        WITHOUT_CHECKPOINTS,
-                        Optional.of(worker.startState().lineage().identity()))
-                .connect();
+        worker.stopAndErase();
+        store = database.start(1, WITHOUT_CHECKPOINTS).connect();
 
         assertEquals(Optional.empty(), read());
     }

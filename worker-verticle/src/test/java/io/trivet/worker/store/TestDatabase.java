@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,24 +132,28 @@ final class TestDatabase implements AutoCloseable {
 
     /** Opens the database as a newly started worker would. */
     WorkerRun start() {
-        return start(LANES, StoreSettings.DEFAULT, Optional.empty());
+        return start(LANES, StoreSettings.DEFAULT);
     }
 
-    WorkerRun start(int lanes, StoreSettings settings, Optional<UUID> identityToReset) {
-        return Waits.await(starting(lanes, settings, identityToReset));
+    WorkerRun start(int lanes, StoreSettings settings) {
+        return Waits.await(starting(lanes, settings));
     }
 
     Future<WorkerRun> starting() {
-        return starting(LANES, StoreSettings.DEFAULT, Optional.empty());
+        return starting(LANES, StoreSettings.DEFAULT);
     }
 
-    Future<WorkerRun> starting(int lanes, StoreSettings settings, Optional<UUID> identityToReset) {
-        return new WorkerRun(newLoop(), options(), settings, lanes).start(identityToReset);
+    Future<WorkerRun> starting(int lanes, StoreSettings settings) {
+        PgConnectOptions options = options();
+        return new WorkerRun(newLoop(), () -> options, settings, lanes).start();
     }
 
     WorkerRun start(PgConnectOptions options) {
-        WorkerRun process = new WorkerRun(newLoop(), options, StoreSettings.DEFAULT, LANES);
-        return Waits.await(process.start(Optional.empty()));
+        return Waits.await(starting(() -> options, StoreSettings.DEFAULT));
+    }
+
+    Future<WorkerRun> starting(Supplier<PgConnectOptions> server, StoreSettings settings) {
+        return new WorkerRun(newLoop(), server, settings, LANES).start();
     }
 
     private StoreTestLoop newLoop() {
@@ -173,18 +177,32 @@ final class TestDatabase implements AutoCloseable {
         private final List<String> exitReasons = new ArrayList<>();
         private Optional<WorkerDatabase> database = Optional.empty();
 
-        WorkerRun(StoreTestLoop loop, PgConnectOptions options, StoreSettings settings, int lanes) {
+        WorkerRun(StoreTestLoop loop, Supplier<PgConnectOptions> server, StoreSettings settings, int lanes) {
             this.loop = loop;
             this.lanes = lanes;
-            this.context = new StoreContext(loop.vertx(), () -> options, settings, loop.scheduler());
+            this.context = new StoreContext(loop.vertx(), server, settings, loop.scheduler());
         }
 
-        private Future<WorkerRun> start(Optional<UUID> identityToReset) {
-            return loop.onLoop(() -> WorkerDatabase.open(context, lanes, identityToReset, exitReasons::add))
+        private Future<WorkerRun> start() {
+            return loop.onLoop(
+                            () -> WorkerDatabase.open(context, lanes, reason -> exitReasons.add(reason.getMessage())))
                     .map(opened -> {
                         database = Optional.of(opened);
                         return this;
                     });
+        }
+
+        /** Stops this run, and empties its database as {@code trivet refill} does. */
+        void stopAndErase() {
+            loop.get(() -> database().close());
+            Waits.within(Duration.ofSeconds(20))
+                    .alias("the end of the session that holds the lock")
+                    .ignoreExceptions()
+                    .untilAsserted(() -> loop.get(() -> openEraser().compose(DatabaseEraser::erase)));
+        }
+
+        Future<DatabaseEraser> openEraser() {
+            return loop.onLoop(() -> DatabaseEraser.open(context));
         }
 
         StoreTestLoop loop() {
@@ -206,7 +224,7 @@ final class TestDatabase implements AutoCloseable {
         /** Returns this run's lineage with another commit count. */
         DatabaseLineage lineage(long commitCount) {
             DatabaseLineage own = startState().lineage();
-            return new DatabaseLineage(own.identity(), own.incarnation(), own.nonce(), own.timeline(), commitCount);
+            return new DatabaseLineage(own.identity(), own.incarnation(), own.nonce(), commitCount);
         }
 
         EventLoopStore connect() {

@@ -49,7 +49,6 @@ class WorkerDatabaseIT {
         assertEquals(2, second.incarnation());
         assertEquals(first.identity(), second.identity());
         assertNotEquals(first.nonce(), second.nonce());
-        assertEquals(1, first.timeline());
     }
 
     @Test
@@ -102,7 +101,7 @@ class WorkerDatabaseIT {
     }
 
     private WorkerRun start(int lanes) {
-        return database.start(lanes, StoreSettings.DEFAULT, Optional.empty());
+        return database.start(lanes, StoreSettings.DEFAULT);
     }
 
     private long fence(int lane) {
@@ -128,10 +127,10 @@ class WorkerDatabaseIT {
     @Test
     void savedMapAndLineagesAreOverwrittenOnlyByNewerValues() {
         EventLoopStore store = database.start().connect();
-        DatabaseLineage further = new DatabaseLineage(OTHER, 3, 30, 2, 100);
+        DatabaseLineage further = new DatabaseLineage(OTHER, 3, 30, 100);
         await(store.saveLastSeen(Optional.of(map(5)), List.of(further)));
-        await(store.saveLastSeen(Optional.of(map(4)), List.of(new DatabaseLineage(OTHER, 2, 20, 1, 90))));
-        await(store.saveLastSeen(Optional.empty(), List.of(new DatabaseLineage(OTHER, 3, 31, 9, 100))));
+        await(store.saveLastSeen(Optional.of(map(4)), List.of(new DatabaseLineage(OTHER, 2, 20, 90))));
+        await(store.saveLastSeen(Optional.empty(), List.of(new DatabaseLineage(OTHER, 3, 31, 100))));
         WorkerDatabase.StartState state = database.start().startState();
         assertEquals(Optional.of(map(5)), state.map());
         assertEquals(Map.of(OTHER, further), state.seenLineages());
@@ -141,10 +140,10 @@ class WorkerDatabaseIT {
     void sqlMergesLineagesLikeJava() {
         EventLoopStore store = database.start().connect();
         List<DatabaseLineage> lineages = List.of(
-                new DatabaseLineage(OTHER, 3, 30, 2, 100),
-                new DatabaseLineage(OTHER, 2, 20, 1, 110),
-                new DatabaseLineage(OTHER, 4, 40, 3, 90),
-                new DatabaseLineage(OTHER, 4, 41, 4, 120));
+                new DatabaseLineage(OTHER, 3, 30, 100),
+                new DatabaseLineage(OTHER, 2, 20, 110),
+                new DatabaseLineage(OTHER, 4, 40, 90),
+                new DatabaseLineage(OTHER, 4, 41, 120));
         lineages.forEach(lineage -> await(store.saveLastSeen(Optional.empty(), List.of(lineage))));
         DatabaseLineage merged =
                 lineages.stream().reduce(DatabaseLineage::merge).orElseThrow();
@@ -166,14 +165,14 @@ class WorkerDatabaseIT {
     }
 
     @Test
-    void resettingTheIdentityErasesDataButKeepsTheMap() {
+    void erasingChangesTheIdentityAndKeepsTheMap() {
         WorkerRun old = database.start();
         EventLoopStore store = old.connect();
         await(store.commit(ReplicaStorage.Write.acceptorState(P, promised(3), false)));
         await(store.commit(write(P, entry("a", 1, 1, "v"))));
         await(store.saveLastSeen(Optional.of(map(5)), List.of()));
-        WorkerRun fresh = database.start(
-                1, StoreSettings.DEFAULT, Optional.of(old.startState().lineage().identity()));
+        old.stopAndErase();
+        WorkerRun fresh = database.start();
         assertNotEquals(
                 old.startState().lineage().identity(),
                 fresh.startState().lineage().identity());
@@ -184,21 +183,20 @@ class WorkerDatabaseIT {
     }
 
     @Test
-    void anIdentityIsResetOnlyOnce() {
-        UUID first = database.start().startState().lineage().identity();
-        UUID second = start(first);
-        assertEquals(second, start(first));
-        EventLoopStore store = database.start().connect();
-        await(store.commit(write(P, entry("a", 1, 1, "v"))));
-        assertEquals(second, start(first));
-        assertEquals(List.of("a"), database.keys());
+    void theDatabaseOfARunningWorkerIsNotErased() {
+        WorkerRun running = database.start();
+        String refusal = StoreTestLoop.failure(running.openEraser()).getMessage();
+        assertTrue(refusal.contains("a running worker uses the database"), refusal);
+        await(running.connect().checkFence());
     }
 
-    private UUID start(UUID identityToReset) {
-        return database.start(1, StoreSettings.DEFAULT, Optional.of(identityToReset))
-                .startState()
-                .lineage()
-                .identity();
+    /** The state after {@code pg_upgrade} of a server that had failed over twice. */
+    @Test
+    void acceptsAReturnToTheFirstTimeline() {
+        WorkerRun running = database.start();
+        database.sql("update node set timeline = 3");
+        await(running.connect().checkFence());
+        assertEquals(1, database.sql("select timeline from node").get(0).getLong(0));
     }
 
     @Test
@@ -275,7 +273,7 @@ class WorkerDatabaseIT {
     void retakesTheOwnershipLockAfterItsSessionEnds() {
         WorkerRun process = database.start();
         database.sql("select pg_terminate_backend(pid, 5000) from pg_stat_activity"
-                + " where application_name = 'trivet anchor'");
+                + " where application_name = 'trivet anchor in public'");
         database.await("select 1 from pg_locks where locktype = 'advisory' and granted");
         process.loop()
                 .awaitThat(() -> process.database().size().map(size -> true).otherwise(false));

@@ -144,12 +144,10 @@ public final class HeartbeatCodec {
         out.writeUuid(lineage.identity());
         out.writeVarint(lineage.incarnation());
         out.writeFixed(lineage.nonce());
-        out.writeVarint(lineage.timeline());
         out.writeVarint(lineage.commitCount());
     }
 
     public static DatabaseLineage readLineage(ByteReader in) {
-        return new DatabaseLineage(
-                in.readUuid(), in.readVarint(), in.readFixedLong(), in.readVarint(), in.readVarint());
+        return new DatabaseLineage(in.readUuid(), in.readVarint(), in.readFixedLong(), in.readVarint());
     }
 }

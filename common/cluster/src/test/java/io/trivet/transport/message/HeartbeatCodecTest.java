@@ -39,7 +39,7 @@ class HeartbeatCodecTest {
             all.appendBuffer(HeartbeatCodec.encode(heartbeat()));
         }
 
-        assertEquals("8696146ff17dd12c", Long.toHexString(KeyHash.hash(all.getBytes())));
+        assertEquals("e177383bd3a027bc", Long.toHexString(KeyHash.hash(all.getBytes())));
     }
 
     @Test

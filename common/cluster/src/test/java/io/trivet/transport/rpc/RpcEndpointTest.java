@@ -68,7 +68,7 @@ class RpcEndpointTest {
 
     @Test
     void eachBatchCarriesTheSenderState() {
-        DatabaseLineage lineage = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
+        DatabaseLineage lineage = new DatabaseLineage(new UUID(1, 2), 3, 4, 5);
         MessageBatch.SenderState state = new MessageBatch.SenderState(Optional.of(lineage), 7);
         caller.senderState = () -> state;
         remoteNode.openEndpoint("lane0", handler);
@@ -80,7 +80,7 @@ class RpcEndpointTest {
 
     @Test
     void reportsTheSenderStateBeforeTheResponses() {
-        DatabaseLineage lineage = new DatabaseLineage(new UUID(1, 2), 3, 4, 5, 6);
+        DatabaseLineage lineage = new DatabaseLineage(new UUID(1, 2), 3, 4, 5);
         RpcTestEndpoint other = remoteNode.openEndpoint("lane0", RpcFixtures::respondAtOnce);
         MessageBatch.SenderState state = new MessageBatch.SenderState(Optional.of(lineage), 7);
         other.senderState = () -> state;

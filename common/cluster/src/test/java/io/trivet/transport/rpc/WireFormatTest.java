@@ -19,7 +19,7 @@ class WireFormatTest {
     @Test
     void batchesKeepTheirBytes() {
         assertHash(
-                "1048274315a8e65c",
+                "dae6664618e3157",
                 Stream.generate(() -> MessageBatchCodecTest.encode(samples.batch(8)))
                         .limit(1_000));
     }

@@ -11,16 +11,15 @@ import java.util.UUID;
  *
  * @param incarnation how often a worker has started on this database
  * @param nonce a random number drawn at each start, which distinguishes two copies of one database
- * @param timeline PostgreSQL's timeline id, which changes when PostgreSQL fails over
  * @param commitCount grows with every transaction that a response depends on
  */
-public record DatabaseLineage(UUID identity, long incarnation, long nonce, long timeline, long commitCount) {
+public record DatabaseLineage(UUID identity, long incarnation, long nonce, long commitCount) {
     /** Combines two observations of one database into the later start and the higher commit count. */
     public static DatabaseLineage merge(DatabaseLineage a, DatabaseLineage b) {
         DatabaseLineage newer = a.incarnation >= b.incarnation ? a : b;
         long commitCount = Math.max(a.commitCount, b.commitCount);
         return newer.commitCount == commitCount
                 ? newer
-                : new DatabaseLineage(a.identity, newer.incarnation, newer.nonce, newer.timeline, commitCount);
+                : new DatabaseLineage(a.identity, newer.incarnation, newer.nonce, commitCount);
     }
 }

@@ -3,11 +3,10 @@ package io.trivet.core.data;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides from its {@link DatabaseLineage} whether a database was restored, copied or failed over (R2). */
+/** Decides from its {@link DatabaseLineage} whether a database was restored or copied (R2). */
 public final class RestoredDatabaseCheck {
     private static final String RESTORED =
-            "its database lacks acknowledged commits and was probably restored from a backup";
-    private static final String FAILED_OVER = "its PostgreSQL has failed over and may have lost commits";
+            "its database lacks acknowledged commits, so it was restored from a backup or has failed over";
 
     private RestoredDatabaseCheck() {}
 
@@ -45,7 +44,7 @@ public final class RestoredDatabaseCheck {
     }
 
     /**
-     * Detects a database that was restored, failed over or taken over while its worker was running.
+     * Detects a database that was restored or taken over while its worker was running.
      *
      * @param known the lineage of this process, with the highest commit count that it has published
      * @return the reason why the database must not be used, if there is one
@@ -55,11 +54,7 @@ public final class RestoredDatabaseCheck {
             return Optional.of("another process has started on its database");
         }
         boolean older = found.incarnation() < known.incarnation() || found.commitCount() < known.commitCount();
-        if (older || found.nonce() != known.nonce()) {
-            return Optional.of(RESTORED);
-        }
-        boolean failedOver = found.timeline() != known.timeline();
-        return failedOver ? Optional.of(FAILED_OVER) : Optional.empty();
+        return older || found.nonce() != known.nonce() ? Optional.of(RESTORED) : Optional.empty();
     }
 
     private static Optional<String> findMismatch(DatabaseLineage own, DatabaseLineage seen) {
@@ -70,7 +65,6 @@ public final class RestoredDatabaseCheck {
         if (copied || seen.incarnation() > own.incarnation()) {
             return Optional.of("another process has started with a copy of its database");
         }
-        boolean failedOver = seen.timeline() != own.timeline();
-        return failedOver ? Optional.of(FAILED_OVER) : Optional.empty();
+        return Optional.empty();
     }
 }

@@ -16,16 +16,15 @@ class DatabaseLineageTest {
     private static final String RESTORED = "restored from a backup";
     private static final String COPIED = "a copy of its database";
     private static final String REPLACED = "another process";
-    private static final String FAILED_OVER = "failed over";
 
-    /** The third start, with nonce 30, timeline 1 and 100 commits. */
-    private static final DatabaseLineage OWN = lineage(3, 30, 1, 100);
+    /** The third start, with nonce 30 and 100 commits. */
+    private static final DatabaseLineage OWN = lineage(3, 30, 100);
 
     private static final Optional<DatabaseLineage> NOTHING_SEEN = Optional.empty();
-    private static final Optional<DatabaseLineage> SEEN_BEFORE = Optional.of(lineage(2, 20, 1, 99));
+    private static final Optional<DatabaseLineage> SEEN_BEFORE = Optional.of(lineage(2, 20, 99));
 
-    private static DatabaseLineage lineage(long incarnation, long nonce, long timeline, long commitCount) {
-        return new DatabaseLineage(new UUID(1, 2), incarnation, nonce, timeline, commitCount);
+    private static DatabaseLineage lineage(long incarnation, long nonce, long commitCount) {
+        return new DatabaseLineage(new UUID(1, 2), incarnation, nonce, commitCount);
     }
 
     private static Verdict check(int others, List<Optional<DatabaseLineage>> seen) {
@@ -47,24 +46,19 @@ class DatabaseLineageTest {
 
     @Test
     void detectsARestoreByAHigherCommitCount() {
-        assertMismatch(RESTORED, lineage(2, 20, 1, 101));
-        assertMismatch(RESTORED, lineage(3, 30, 1, 101));
+        assertMismatch(RESTORED, lineage(2, 20, 101));
+        assertMismatch(RESTORED, lineage(3, 30, 101));
     }
 
     @Test
     void detectsACopyByAnotherNonceOrALaterStart() {
-        assertMismatch(COPIED, lineage(3, 31, 1, 100));
-        assertMismatch(COPIED, lineage(4, 40, 1, 100));
-    }
-
-    @Test
-    void detectsAFailoverByAnotherTimeline() {
-        assertMismatch(FAILED_OVER, lineage(2, 20, 2, 99));
+        assertMismatch(COPIED, lineage(3, 31, 100));
+        assertMismatch(COPIED, lineage(4, 40, 100));
     }
 
     @Test
     void oneMismatchOutweighsAllOtherReports() {
-        Optional<DatabaseLineage> mismatch = Optional.of(lineage(2, 20, 1, 101));
+        Optional<DatabaseLineage> mismatch = Optional.of(lineage(2, 20, 101));
         assertInstanceOf(Verdict.Mismatch.class, check(4, List.of(SEEN_BEFORE, SEEN_BEFORE, SEEN_BEFORE, mismatch)));
         assertInstanceOf(Verdict.Mismatch.class, check(4, List.of(mismatch)), "also before enough have answered");
     }
@@ -88,16 +82,15 @@ class DatabaseLineageTest {
     @Test
     void acceptsTheSameDatabaseOnReconnect() {
         assertEquals(Optional.empty(), RestoredDatabaseCheck.checkOnReconnect(OWN, OWN));
-        assertEquals(Optional.empty(), RestoredDatabaseCheck.checkOnReconnect(OWN, lineage(3, 30, 1, 101)));
+        assertEquals(Optional.empty(), RestoredDatabaseCheck.checkOnReconnect(OWN, lineage(3, 30, 101)));
     }
 
     @Test
     void rejectsAChangedDatabaseOnReconnect() {
-        assertMismatchOnReconnect(REPLACED, lineage(4, 40, 1, 101));
-        assertMismatchOnReconnect(RESTORED, lineage(2, 20, 1, 101));
-        assertMismatchOnReconnect(RESTORED, lineage(3, 30, 1, 99));
-        assertMismatchOnReconnect(RESTORED, lineage(3, 31, 1, 100));
-        assertMismatchOnReconnect(FAILED_OVER, lineage(3, 30, 2, 101));
+        assertMismatchOnReconnect(REPLACED, lineage(4, 40, 101));
+        assertMismatchOnReconnect(RESTORED, lineage(2, 20, 101));
+        assertMismatchOnReconnect(RESTORED, lineage(3, 30, 99));
+        assertMismatchOnReconnect(RESTORED, lineage(3, 31, 100));
     }
 
     private static void assertMismatchOnReconnect(String reason, DatabaseLineage found) {
@@ -112,16 +105,16 @@ class DatabaseLineageTest {
 
     @Test
     void mergeKeepsTheHigherCommitCount() {
-        assertMerged(lineage(3, 7, 1, 20), lineage(3, 7, 1, 10), lineage(3, 7, 1, 20));
+        assertMerged(lineage(3, 7, 20), lineage(3, 7, 10), lineage(3, 7, 20));
     }
 
     @Test
     void mergeKeepsTheLaterStart() {
-        assertMerged(lineage(4, 8, 1, 20), lineage(3, 7, 1, 10), lineage(4, 8, 1, 20));
+        assertMerged(lineage(4, 8, 20), lineage(3, 7, 10), lineage(4, 8, 20));
     }
 
     @Test
     void mergeKeepsAHigherCommitCountOfAnEarlierStart() {
-        assertMerged(lineage(4, 8, 1, 20), lineage(3, 7, 1, 20), lineage(4, 8, 1, 10));
+        assertMerged(lineage(4, 8, 20), lineage(3, 7, 20), lineage(4, 8, 10));
     }
 }

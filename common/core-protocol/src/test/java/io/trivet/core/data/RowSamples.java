@@ -84,7 +84,7 @@ public class RowSamples {
     }
 
     public DatabaseLineage lineage() {
-        return new DatabaseLineage(uuid(), number(), random.nextLong(), number(), number());
+        return new DatabaseLineage(uuid(), number(), random.nextLong(), number());
     }
 
     public PartitionConfig config() {

@@ -172,12 +172,12 @@ final class SimWorkerProcess {
     /** Returns the lineage to send with a heartbeat or replica response, and remembers how far it went. */
     DatabaseLineage reportLineage() {
         reportedCommits = Math.max(reportedCommits, node.database().node().commits);
-        return new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
+        return new DatabaseLineage(node.identity(), incarnation, session, reportedCommits);
     }
 
     /** Exits if the database no longer matches the lineage that this process has reported. */
     void onReconnected(SimLane lane, DatabaseLineage found) {
-        DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, 0, reportedCommits);
+        DatabaseLineage known = new DatabaseLineage(node.identity(), incarnation, session, reportedCommits);
         if (RestoredDatabaseCheck.checkOnReconnect(known, found).isPresent()) {
             exit();
         } else {

@@ -34,7 +34,7 @@ public final class SimDatabase {
     }
 
     public DatabaseLineage lineage(long nonce) {
-        return new DatabaseLineage(node.identity, node.incarnation, nonce, 0, node.commits);
+        return new DatabaseLineage(node.identity, node.incarnation, nonce, node.commits);
     }
 
     /** Sets a listener that is called at the moment each write takes effect. */

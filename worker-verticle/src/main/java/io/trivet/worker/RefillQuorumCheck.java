@@ -1,0 +1,60 @@
+package io.trivet.worker;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.membership.NodeInfo;
+import io.trivet.transport.message.Heartbeat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides whether a worker's database may be emptied. That is safe if the other workers have a quorum for every
+ * partition and for the cluster map, because every quorum knows all confirmed writes.
+ *
+ * @param identity the database to empty
+ * @param live the nodes that send heartbeats
+ */
+record RefillQuorumCheck(UUID identity, Optional<ClusterMap> newestMap, List<NodeInfo> live) {
+
+    /** Returns the reason against emptying the database, if there is one. */
+    Optional<String> objection() {
+        // An old map may name voters that no longer have the partition.
+        Optional<ClusterMap> current = newestMap.filter(
+                map -> live.stream().allMatch(node -> node.heartbeat().mapVersion() <= map.version()));
+        if (live.isEmpty() || current.isEmpty()) {
+            return Optional.of("the cluster does not answer, so this database may hold the only replica of some keys."
+                    + " Start the other workers, and check SEED_NODES");
+        }
+        ClusterMap map = current.get();
+        WorkerSet serving = WorkerSet.of(live.stream()
+                .map(NodeInfo::heartbeat)
+                .filter(heartbeat -> heartbeat.store().status() == Heartbeat.Status.HEALTHY)
+                .flatMapToInt(heartbeat -> heartbeat.node().number().stream())
+                .toArray());
+        if (map.worker(identity).filter(own -> serving.contains(own.number())).isPresent()) {
+            return Optional.of("the worker is still serving, from another copy of this database. Stop it first");
+        }
+        boolean complete = IntStream.range(
+                        ClusterMap.MAP_PARTITION, map.partitions().size())
+                .allMatch(partition -> Quorum.of(map.config(partition)).isReachedBy(serving));
+        return complete ? Optional.empty() : Optional.of(explainMissingQuorum(map, serving));
+    }
+
+    private static String explainMissingQuorum(ClusterMap map, WorkerSet serving) {
+        WorkerSet missing = map.workersWithReplicas().minus(serving);
+        String names = map.workers().stream()
+                .filter(worker -> missing.contains(worker.number()))
+                .map(WorkerInfo::name)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return "some partitions have no quorum without " + names + ", so this database may hold writes that no other"
+                + " worker has. Start the other workers, or wait for an earlier refill to finish. If their databases"
+                + " are unusable too, see 'trivet recover --help'";
+    }
+}

@@ -1,0 +1,85 @@
+package io.trivet.worker.store;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.worker.store.StoreException.Kind;
+import io.vertx.core.Future;
+import io.vertx.pgclient.PgConnection;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Empties the database of a stopped worker. It holds the ownership lock until its event loop closes. A worker that
+ * starts meanwhile ends that session, and then nothing is erased.
+ */
+public final class DatabaseEraser {
+    private static final long TIMEOUT_SECONDS = 60;
+
+    /**
+     * One transaction. The promises may go only together with the identity that made them. The cluster map stays, so
+     * that the worker cannot help to bootstrap a second cluster.
+     */
+    private static final String ERASE = """
+            update fences set fence = fence + 1;
+            update node set identity = gen_random_uuid(), incarnation = 0, timeline = %s;
+            delete from partitions;
+            truncate log, rows""".formatted(FailoverCheck.TIMELINE);
+
+    private final PgConnection connection;
+    private final UUID identity;
+    private final Optional<ClusterMap> map;
+
+    private DatabaseEraser(PgConnection connection, UUID identity, Optional<ClusterMap> map) {
+        this.connection = connection;
+        this.identity = identity;
+        this.map = map;
+    }
+
+    /** Changes nothing. Fails if a worker uses the database, or has never used it. */
+    public static Future<DatabaseEraser> open(StoreContext context) {
+        return PostgresConnections.open(context, OldSessionTerminator.LOCK_LABEL, 1)
+                .compose(
+                        connection -> lockAndRead(connection, context.settings().database())
+                                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                                .onFailure(cause -> PostgresConnections.close(connection)))
+                .recover(StoreException::failedFuture);
+    }
+
+    private static Future<DatabaseEraser> lockAndRead(PgConnection connection, StoreSettings.Database settings) {
+        String empty = "the schema '" + settings.schema() + "' has no tables of a worker. If the settings are right,"
+                + " start the worker, and the other workers will fill it";
+        return PostgresServerCheck.requireDurability(connection, settings)
+                .compose(checked -> DatabaseSchema.hasTables(connection))
+                .compose(exists -> require(exists, empty))
+                .compose(exists -> OldSessionTerminator.tryLock(connection))
+                .compose(locked -> require(locked, "a running worker uses the database. Stop that worker first"))
+                .compose(locked -> DatabaseSchema.check(connection))
+                .compose(checked ->
+                        connection.query("select identity, map from node").execute())
+                .map(node -> new DatabaseEraser(
+                        connection, node.iterator().next().getUUID("identity"), WorkerStartupTransaction.map(node)));
+    }
+
+    private static Future<Void> require(boolean condition, String problem) {
+        return condition ? Future.succeededFuture() : Future.failedFuture(new StoreException(Kind.NOT_OURS, problem));
+    }
+
+    public UUID identity() {
+        return identity;
+    }
+
+    /** Returns the newest cluster map that the worker has saved. */
+    public Optional<ClusterMap> map() {
+        return map;
+    }
+
+    /** Deletes all promises and rows, and gives the database a new identity. */
+    public Future<Void> erase() {
+        return connection
+                .query(ERASE)
+                .execute()
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .recover(StoreException::failedFuture)
+                .mapEmpty();
+    }
+}
