@@ -69,7 +69,7 @@ class PoolerCheckIT {
     private static StoreException awaitRefusal(TestDatabase database, PgConnectOptions options) {
         AtomicReference<StoreException> failure = new AtomicReference<>();
         Waits.awaitThat(() -> {
-            failure.set(StoreTestLoop.failure(database.starting(options)));
+            failure.set(StoreTestLoop.failure(database.starting(() -> options, StoreSettings.DEFAULT)));
             return !failure.get().getMessage().contains("Connection refused");
         });
         return failure.get();
