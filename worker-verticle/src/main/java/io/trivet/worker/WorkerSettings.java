@@ -1,6 +1,5 @@
 package io.trivet.worker;
 
-import java.util.Optional;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.server.ServerSettings;
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

@@ -68,7 +68,6 @@ class BatchEndpointTest {
             strings = {
                 "'op':'restore'",
                 "'op':'restore','version':0",
-                "'op':'restore','version':9007199254740992",
                 "'op':'restore','version':1,'ttl':'1h'",
                 "'op':'restore','version':1,'expires_at':'tomorrow'",
                 "'op':'restore','version':1,'expires_at':'+999999999-01-01T00:00:00Z'",

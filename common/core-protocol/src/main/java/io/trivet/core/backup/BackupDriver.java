@@ -7,13 +7,15 @@ import io.trivet.core.data.Bytes;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -86,7 +88,7 @@ public final class BackupDriver {
         long startMillis = scheduler.nowMillis();
         List<PartitionCopy> uncopied =
                 copies.stream().filter(copy -> !copy.isCopied()).toList();
-        inPages(uncopied, this::copyPage, startMillis + settings.roundMillis())
+        inPages(uncopied, this::copyPage, Deque::addFirst, startMillis + settings.roundMillis())
                 .compose(paged -> sink.ready())
                 .compose(ready -> takeChanges(0))
                 .compose(all -> all && copiedPartitions() == copies.size()
@@ -143,7 +145,10 @@ public final class BackupDriver {
         });
     }
 
-    /** Asks all partitions at once for a few changes, and then pages through the rest. Returns true if all answer. */
+    /**
+     * Asks all partitions at once for a few changes, and then pages through the rest for a while. Large values may
+     * change too fast for that, until a hold stops them. Returns true if all leaders have answered.
+     */
     private Future<Boolean> takeChanges(int holdMillis) {
         List<PartitionCopy> asked = started();
         Step.TakeChanges few = new Step.TakeChanges(ROUND_BYTES / copies.size(), false, holdMillis);
@@ -153,8 +158,12 @@ public final class BackupDriver {
                     .filter(i -> statuses.get(i) == Status.MORE)
                     .mapToObj(asked::get)
                     .toList();
-            return inPages(behind, copy -> copy.takeChanges(page), scheduler.nowMillis() + settings.roundMillis())
-                    .map(finished -> finished && asked.stream().allMatch(PartitionCopy::isResponsive));
+            return inPages(
+                            behind,
+                            copy -> copy.takeChanges(page),
+                            Deque::addLast,
+                            scheduler.nowMillis() + settings.roundMillis())
+                    .map(paged -> asked.stream().allMatch(PartitionCopy::isResponsive));
         });
     }
 
@@ -170,22 +179,33 @@ public final class BackupDriver {
 
     /**
      * Repeats the request for each partition while it has more, a few partitions at a time, and as fast as the sink
-     * takes the rows. Returns false if the time ran out.
+     * takes the rows.
+     *
+     * @param requeue decides whether a partition with more rows goes on at once, or after the others
      */
-    private Future<Boolean> inPages(
-            List<PartitionCopy> asked, Function<PartitionCopy, Future<Status>> ask, long untilMillis) {
+    private Future<Void> inPages(
+            List<PartitionCopy> asked,
+            Function<PartitionCopy, Future<Status>> ask,
+            BiConsumer<Deque<PartitionCopy>, PartitionCopy> requeue,
+            long untilMillis) {
         // A partition whose leader is silent comes last, so that its timeouts cannot use up every round.
-        List<PartitionCopy> ordered = new ArrayList<>(asked);
-        ordered.sort(Comparator.comparing(PartitionCopy::hasFailed));
-        ArrayDeque<PartitionCopy> queue = new ArrayDeque<>(ordered);
+        Deque<PartitionCopy> queue = asked.stream()
+                .sorted(Comparator.comparing(PartitionCopy::hasFailed))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        Function<PartitionCopy, Future<Status>> askOnce =
+                copy -> sink.ready().compose(ready -> ask.apply(copy)).andThen(status -> {
+                    if (status.result() == Status.MORE) {
+                        requeue.accept(queue, copy);
+                    }
+                });
         List<Future<Void>> workers = IntStream.range(0, CONCURRENT_PAGES)
-                .mapToObj(i -> Future.<Void>future(finished -> nextPage(queue, ask, untilMillis, finished)))
+                .mapToObj(i -> Future.<Void>future(finished -> nextPage(queue, askOnce, untilMillis, finished)))
                 .toList();
-        return Future.join(workers).map(finished -> queue.isEmpty());
+        return Future.join(workers).mapEmpty();
     }
 
     private void nextPage(
-            ArrayDeque<PartitionCopy> queue,
+            Deque<PartitionCopy> queue,
             Function<PartitionCopy, Future<Status>> ask,
             long untilMillis,
             Promise<Void> finished) {
@@ -193,13 +213,9 @@ public final class BackupDriver {
             finished.complete();
             return;
         }
-        PartitionCopy copy = queue.remove();
-        sink.ready().compose(ready -> ask.apply(copy)).onFailure(finished::fail).onSuccess(status -> {
-            if (status == Status.MORE) {
-                queue.addFirst(copy);
-            }
-            // Requests can fail at once, and thousands of them would overflow the stack.
-            scheduler.runAtEndOfTurn(() -> nextPage(queue, ask, untilMillis, finished));
-        });
+        // Requests can fail at once, and thousands of them would overflow the stack.
+        ask.apply(queue.remove())
+                .onFailure(finished::fail)
+                .onSuccess(status -> scheduler.runAtEndOfTurn(() -> nextPage(queue, ask, untilMillis, finished)));
     }
 }

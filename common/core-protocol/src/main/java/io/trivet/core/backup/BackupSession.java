@@ -14,7 +14,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -60,7 +62,7 @@ final class BackupSession implements WriteObservers.Observer {
     void open() {
         leader.observers().add(this);
         // The database may lack the chosen rows of these keys (B3).
-        leader.cache().dirtyKeys().forEach(key -> note(key, 0));
+        leader.cache().dirtyKeys().forEach(this::noteDirty);
     }
 
     void close() {
@@ -115,30 +117,36 @@ final class BackupSession implements WriteObservers.Observer {
     /** Does not use the keys' queues, because held writes block them. */
     private Future<BackupResponse> takeChanges(Step.TakeChanges take, long number) {
         List<Bytes> keys = noted.take(Math.min(take.maxBytes(), BackupSettings.PAGE_BYTES), take.atLeastOne(), number);
-        BackupResponse changes = new BackupResponse(status(!noted.isEmpty()), new ArrayList<>(), new ArrayList<>());
+        Map<Bytes, Optional<Row>> chosen = new LinkedHashMap<>();
         List<Bytes> uncached = new ArrayList<>();
         for (Bytes key : keys) {
             if (leader.cache().isKnown(key)) {
-                add(changes, key, leader.cache().knownRow(key));
+                chosen.put(key, leader.cache().knownRow(key));
+            } else if (leader.cache().isLoading(key)) {
+                noteDirty(key);
             } else {
                 uncached.add(key);
             }
         }
+        Status status = status(!noted.isEmpty());
         if (uncached.isEmpty()) {
-            return Future.succeededFuture(changes);
+            return Future.succeededFuture(toResponse(status, chosen));
         }
         // A write that overtakes this query notes its key again.
         return storage.read(start.partition(), uncached).map(rows -> {
             for (int i = 0; i < rows.size(); i++) {
-                add(changes, uncached.get(i), rows.get(i));
+                chosen.put(uncached.get(i), rows.get(i));
             }
-            return changes;
+            return toResponse(status, chosen);
         });
     }
 
-    private static void add(BackupResponse changes, Bytes key, Optional<Row> chosen) {
-        chosen.flatMap(row -> ListedKey.of(key, row, true))
-                .ifPresentOrElse(changes.values()::add, () -> changes.deleted().add(key));
+    private static BackupResponse toResponse(Status status, Map<Bytes, Optional<Row>> chosen) {
+        List<ListedKey> values = new ArrayList<>();
+        List<Bytes> deleted = new ArrayList<>();
+        chosen.forEach((key, found) -> found.flatMap(row -> ListedKey.of(key, row, true))
+                .ifPresentOrElse(values::add, () -> deleted.add(key)));
+        return new BackupResponse(status, values, deleted);
     }
 
     private static Status status(boolean more) {
@@ -187,6 +195,11 @@ final class BackupSession implements WriteObservers.Observer {
         if (running.remove(key) && running.isEmpty()) {
             hold.ifPresent(current -> current.idle.tryComplete());
         }
+    }
+
+    /** A value that is still loading may be large, so it gets a response of its own. */
+    private void noteDirty(Bytes key) {
+        note(key, leader.cache().isKnown(key) ? 0 : BackupSettings.PAGE_BYTES);
     }
 
     private void note(Bytes key, int valueBytes) {

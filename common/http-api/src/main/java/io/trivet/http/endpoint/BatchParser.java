@@ -170,11 +170,11 @@ final class BatchParser {
                 saved);
     }
 
+    /** A huge version is lowered. If it were rejected, one key could keep a whole backup from being restored. */
     private Action.Saved saved() {
-        return new Action.Saved(
-                version.filter(number -> number >= 1 && number <= MAX_VERSION)
-                        .orElseThrow(() -> JsonReader.malformed("A restore needs a 'version' from 1 to 2^52.")),
-                expiresAt.orElse(KeyState.NEVER));
+        long positive = version.filter(number -> number >= 1)
+                .orElseThrow(() -> JsonReader.malformed("A restore needs a 'version' of 1 or more."));
+        return new Action.Saved(Math.min(positive, MAX_VERSION), expiresAt.orElse(KeyState.NEVER));
     }
 
     private static Action requireValid(boolean valid, String message, Action action) {

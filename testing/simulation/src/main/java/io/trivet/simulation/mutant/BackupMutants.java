@@ -34,7 +34,7 @@ final class BackupMutants {
             Mutant.of(
                     "B3: the start does not note dirty keys",
                     FREQUENT,
-                    in("BackupSession").remove("leader.cache().dirtyKeys().forEach(key -> note(key, 0));")),
+                    in("BackupSession").remove("leader.cache().dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
                     "B3: a leader starts before it is verified",
                     FREQUENT,

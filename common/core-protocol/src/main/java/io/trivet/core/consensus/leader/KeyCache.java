@@ -122,9 +122,14 @@ public final class KeyCache {
         return possiblyDirty.stream().map(KeyQueue::key).toList();
     }
 
-    /** While this is false, the local replica of a verified leader stores the key's chosen row. */
+    /** If a key is neither known nor {@link #isLoading}, a verified leader's own replica stores its chosen row. */
     public boolean isKnown(Bytes key) {
         return queues.containsKey(key) && queues.get(key).chosenRow().isKnown();
+    }
+
+    /** Meanwhile the local replica may store a restamped row that is not chosen yet. */
+    public boolean isLoading(Bytes key) {
+        return queues.containsKey(key) && !isKnown(key) && queues.get(key).hasTasks();
     }
 
     /** Returns the chosen row of a key that {@link #isKnown}, without waiting for the key's running write. */
