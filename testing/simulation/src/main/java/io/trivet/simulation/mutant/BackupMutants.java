@@ -6,17 +6,14 @@ import java.util.List;
 
 /** Bugs that make a backup differ from its moment, or let fencing numbers fall after a restore. */
 final class BackupMutants {
-    private static final int FREQUENT = 200;
     private static final int RARE = 10_000;
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "B1: the check ignores changes",
-                    FREQUENT,
                     in("BackupSession").replace("changed = !noted.isEmpty()", "changed = false")),
             Mutant.of(
                     "B1: the check does not confirm the leadership",
-                    FREQUENT,
                     in("BackupSession")
                             .replace("changed ? Future.succeededFuture()", "true ? Future.succeededFuture()")),
             Mutant.of(
@@ -29,19 +26,15 @@ final class BackupMutants {
                     in("BackupSession").remove("note(key, row.state().content().length());")),
             Mutant.of(
                     "B2: a key is noted only when its row is sent",
-                    FREQUENT,
                     in("BackupSession").remove("note(key, chosen.state().content().length());")),
             Mutant.of(
                     "B3: the start does not note dirty keys",
-                    FREQUENT,
                     in("BackupSession").remove("leader.cache().dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
                     "B3: a leader starts before it is verified",
-                    FREQUENT,
                     in("LaneBackups").remove("!leader.isVerified() ||")),
             Mutant.of(
                     "B4: the keys of a lost response are forgotten",
-                    FREQUENT,
                     in("NotedKeys").replace("number < takenBy", "false")),
             Mutant.of(
                     "B4: a late start takes over a copy",
@@ -49,15 +42,12 @@ final class BackupMutants {
                     in("LaneBackups").remove("&& known.startedBy() == request.startedBy()")),
             Mutant.of(
                     "a write ignores the fencing floor",
-                    FREQUENT,
                     in("WriteBatchApplier").remove(".atLeast(fencingFloor)")),
             Mutant.of(
                     "the fencing floor is raised during a ballot renewal",
-                    FREQUENT,
                     in("Leader").remove("&& quiescence.runningTasks > 0")),
             Mutant.of(
                     "a purge forgets the fencing floor",
-                    FREQUENT,
                     in("PurgeWatermark").replace("highestStamp), fencingFloor)", "highestStamp), 0)")));
 
     private BackupMutants() {}
