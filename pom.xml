@@ -23,6 +23,7 @@
     <module>worker-verticle</module>
     <module>controller-verticle</module>
     <module>client</module>
+    <module>backup</module>
     <module>cli</module>
     <module>local-cluster/launcher</module>
     <module>deploy/distribution</module>
@@ -57,6 +58,7 @@
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.4.0</awaitility.version>
+    <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <shedlock.version>7.10.1</shedlock.version>
@@ -201,6 +203,11 @@
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>aws-lightweight-client-java</artifactId>
+        <version>${aws-lightweight-client.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -21,6 +21,11 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
+      <artifactId>trivet-backup</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
       <artifactId>trivet-security</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -133,5 +133,5 @@ build() {
 
 build_installation() {
   build deploy/distribution "$installation/lib/trivet.jar" -Dmaven.test.skip \
-    common worker-verticle controller-verticle client cli local-cluster deploy/distribution
+    common worker-verticle controller-verticle client backup cli local-cluster deploy/distribution
 }

@@ -107,7 +107,7 @@ final class SharedOptions {
         }
     }
 
-    private enum Format {
+    enum Format {
         TEXT,
         JSON;
 

@@ -80,8 +80,11 @@ public final class TrivetCli {
             }
             List<CommandLine> path = parser.getParseResult().asCommandLineList();
             Object command = path.get(path.size() - 1).getCommand();
-            return command instanceof ClientCommand remote
-                    ? remote.execute(runtime, environment, streams)
+            if (command instanceof ClientCommand remote) {
+                return remote.execute(runtime, environment, streams);
+            }
+            return command instanceof BackupFileCommand offline
+                    ? offline.execute(streams)
                     : parser.getExecutionStrategy().execute(parser.getParseResult());
         } catch (ParameterException wrong) {
             streams.tell(UsageMessage.of(wrong));
@@ -155,6 +158,8 @@ public final class TrivetCli {
         String version = TrivetCli.class.getPackage().getImplementationVersion();
         root.getCommandSpec().version("trivet " + Objects.requireNonNullElse(version, "(not packaged)"));
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
+        // These two are not among the commands above, because trivet-quick.jar lacks their libraries.
+        root.addSubcommand(new BackupCommand()).addSubcommand(new RestoreCommand());
         return root.addSubcommand("server", ScriptCommand.describedAs("Runs one worker or controller."))
                 .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))
                 .addSubcommand(new UsersCommand())

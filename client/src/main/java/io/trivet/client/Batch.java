@@ -3,6 +3,7 @@ package io.trivet.client;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,6 +25,14 @@ public interface Batch {
 
     /** Adds a write of bytes. The options {@code timeout} and {@code acksAll} are not allowed. */
     Future<WriteResult> put(String key, Buffer value, WriteOptions options);
+
+    /**
+     * Adds a write of a key from a backup. The options are those of a put, without {@code ttl}.
+     *
+     * @param version the new version, unless the key's next version is higher
+     * @param expiresAt null if the key never expires
+     */
+    Future<WriteResult> restore(String key, Buffer value, long version, Instant expiresAt, WriteOptions options);
 
     /** Adds a deletion, whose result says whether the key existed. */
     default Future<Boolean> delete(String key) {

@@ -54,6 +54,18 @@ public interface TrivetAdmin {
      */
     Future<JsonObject> recover(List<String> lostWorkers, String confirm);
 
+    /**
+     * Starts a backup of the keys with this prefix at one node. After a failure, another call tries another node. The
+     * command {@code trivet backup} turns the stream into a file.
+     */
+    Future<BackupDownload> backup(String prefix);
+
+    /** Tells the cluster that a backup of all keys is stored, so that monitoring knows the age of the last backup. */
+    Future<Void> reportBackup();
+
+    /** Raises all future fencing numbers above those of any earlier cluster. This call may take 30 s. */
+    Future<JsonObject> prepareRestore();
+
     /** Prepares the node at this URL for a restart. The URL must be one of the client's addresses. */
     Future<Void> leave(String address);
 }

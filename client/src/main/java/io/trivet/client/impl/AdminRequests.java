@@ -1,5 +1,7 @@
 package io.trivet.client.impl;
 
+import java.time.Duration;
+import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.impl.NodeRequest.Kind;
 import io.vertx.core.Future;
@@ -74,6 +76,30 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
+    public Future<BackupDownload> backup(String prefix) {
+        String uri = new RequestUri("/v1/backup").with("prefix", prefix).toString();
+        return dispatcher.admit(
+                "admin",
+                uri.length(),
+                true,
+                () -> new BackupConnection(dispatcher).open(uri),
+                problem -> Future.failedFuture(problem.toNotDone()));
+    }
+
+    @Override
+    public Future<Void> reportBackup() {
+        return command(
+                new NodeRequest<>(HttpMethod.POST, new RequestUri("/v1/backup/done"), Kind.STATUS, response -> null));
+    }
+
+    @Override
+    public Future<JsonObject> prepareRestore() {
+        return command(
+                new NodeRequest<>(HttpMethod.POST, new RequestUri("/v1/restore"), Kind.SLOW, NodeResponse::json),
+                Duration.ofSeconds(30));
+    }
+
+    @Override
     public Future<Void> leave(String address) {
         OptionsCheck.require(
                 dispatcher.nodes().seed(address) != null, "addresses", "must contain the node that should leave");
@@ -105,9 +131,13 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     private <T> Future<T> command(NodeRequest<T> request) {
+        return command(request, null);
+    }
+
+    private <T> Future<T> command(NodeRequest<T> request, Duration timeout) {
         request.certainty = WriteCertainty.ofRepeatable();
         request.urgent = true;
-        return dispatcher.call("admin", request, null);
+        return dispatcher.call("admin", request, timeout);
     }
 
     private static String pathOf(String worker) {

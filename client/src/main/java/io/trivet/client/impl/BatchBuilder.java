@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -43,11 +44,22 @@ final class BatchBuilder implements Batch {
 
     @Override
     public Future<WriteResult> put(String key, Buffer value, WriteOptions options) {
+        return addValue(write("put", key, options).put("ttl", KeyRequests.format(options.getTtl())), value, options);
+    }
+
+    @Override
+    public Future<WriteResult> restore(
+            String key, Buffer value, long version, Instant expiresAt, WriteOptions options) {
+        OptionsCheck.require(options.getTtl() == null, "ttl", "applies only to a put");
+        JsonObject json = write("restore", key, options)
+                .put("version", version)
+                .put("expires_at", Objects.toString(expiresAt, null));
+        return addValue(json, value, options);
+    }
+
+    private Future<WriteResult> addValue(JsonObject json, Buffer value, WriteOptions options) {
         String base64 = Base64.getEncoder().encodeToString(value.getBytes());
-        JsonObject json = write("put", key, options)
-                .put("value", JsonObject.of("base64", base64))
-                .put("type", options.getContentType())
-                .put("ttl", KeyRequests.format(options.getTtl()));
+        json.put("value", JsonObject.of("base64", base64)).put("type", options.getContentType());
         return add(json, base64.length(), WriteCertainty.ofWrite(options.getIdempotencyKey()), BatchBuilder::written);
     }
 

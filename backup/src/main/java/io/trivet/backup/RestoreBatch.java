@@ -1,0 +1,162 @@
+package io.trivet.backup;
+
+import io.trivet.backup.RestoreCounts.Fate;
+import io.trivet.backup.RestoreOptions.Existing;
+import io.trivet.backup.format.BackupEntry;
+import io.trivet.client.Batch;
+import io.trivet.client.KeyValue;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetException;
+import io.trivet.client.WriteOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Restores some keys. After any failure it reads the key again, and so it also resolves an unknown outcome. A key is
+ * created only if it is absent, so a value that a client writes meanwhile is replaced only with "overwrite".
+ */
+final class RestoreBatch {
+    /** The cluster remembers an idempotency key for 30 s. */
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(1);
+    private static final long PAUSE_MILLIS = 200;
+
+    /** Bounds the memory, because the values in the cluster can be much larger than those in the backup. */
+    private static final int KEYS_PER_READ = 64;
+
+    private static final Set<Integer> TEMPORARY_CLIENT_ERRORS = Set.of(408, 412, 429);
+
+    private final Vertx vertx;
+    private final TrivetClient client;
+    private final Existing existing;
+    private final boolean dryRun;
+    private final RestoreCounts counts;
+    private List<BackupEntry> failed;
+    private long progressAt;
+
+    private record Write(BackupEntry entry, Fate fate) {}
+
+    RestoreBatch(Vertx vertx, TrivetClient client, Existing existing, boolean dryRun, RestoreCounts counts) {
+        this.vertx = vertx;
+        this.client = client;
+        this.existing = existing;
+        this.dryRun = dryRun;
+        this.counts = counts;
+    }
+
+    static boolean isTemporary(TrivetException failure) {
+        return failure.status() / 100 != 4
+                || TEMPORARY_CLIENT_ERRORS.contains(failure.status())
+                || failure.type().startsWith("idempotency-key-");
+    }
+
+    /** @param probablyAbsent whether to write without reading first */
+    void run(List<BackupEntry> entries, boolean probablyAbsent) {
+        progressAt = System.nanoTime();
+        failed = new ArrayList<>();
+        write(
+                probablyAbsent
+                        ? entries.stream()
+                                .map(entry -> new Write(entry, Fate.CREATED))
+                                .toList()
+                        : compare(entries));
+        while (!failed.isEmpty()) {
+            vertx.timer(PAUSE_MILLIS).await();
+            List<BackupEntry> again = failed;
+            failed = new ArrayList<>();
+            write(compare(again));
+        }
+    }
+
+    private List<Write> compare(List<BackupEntry> entries) {
+        List<Write> writes = new ArrayList<>();
+        for (int first = 0; first < entries.size(); first += KEYS_PER_READ) {
+            List<BackupEntry> some = entries.subList(first, Math.min(first + KEYS_PER_READ, entries.size()));
+            Batch batch = client.batch();
+            List<Future<Optional<KeyValue>>> reads =
+                    some.stream().map(entry -> batch.get(entry.key())).toList();
+            Map<Integer, TrivetException> failures =
+                    batch.execute(REQUEST_TIMEOUT).await();
+            for (int i = 0; i < some.size(); i++) {
+                BackupEntry entry = some.get(i);
+                if (failures.containsKey(i)) {
+                    retryLater(entry, failures.get(i));
+                    continue;
+                }
+                Fate fate = fateOf(entry, reads.get(i).result());
+                if (fate == Fate.CREATED || fate == Fate.OVERWRITTEN) {
+                    writes.add(new Write(entry, fate));
+                } else {
+                    finish(entry, fate);
+                }
+            }
+        }
+        return writes;
+    }
+
+    private Fate fateOf(BackupEntry entry, Optional<KeyValue> found) {
+        if (found.isEmpty()) {
+            return Fate.CREATED;
+        }
+        KeyValue current = found.get();
+        boolean same = entry.type().equals(current.contentType())
+                && Arrays.equals(entry.value(), current.value().getBytes());
+        return switch (existing) {
+            case FAIL -> same ? Fate.UNCHANGED : Fate.CONFLICTING;
+            case KEEP -> same ? Fate.UNCHANGED : Fate.KEPT;
+            case OVERWRITE ->
+                same && Objects.equals(entry.expiresAt(), current.expiresAt().orElse(null))
+                        ? Fate.UNCHANGED
+                        : Fate.OVERWRITTEN;
+        };
+    }
+
+    private void write(List<Write> writes) {
+        Map<Integer, TrivetException> failures = dryRun || writes.isEmpty() ? Map.of() : send(writes);
+        for (int i = 0; i < writes.size(); i++) {
+            Write write = writes.get(i);
+            if (failures.containsKey(i)) {
+                retryLater(write.entry(), failures.get(i));
+            } else {
+                finish(write.entry(), write.fate());
+            }
+        }
+    }
+
+    private Map<Integer, TrivetException> send(List<Write> writes) {
+        Batch batch = client.batch();
+        for (Write write : writes) {
+            BackupEntry entry = write.entry();
+            WriteOptions options = new WriteOptions().setContentType(entry.type());
+            batch.restore(
+                    entry.key(),
+                    Buffer.buffer(entry.value()),
+                    entry.version(),
+                    entry.expiresAt(),
+                    write.fate() == Fate.CREATED ? options.setIfAbsent() : options);
+        }
+        return batch.execute(REQUEST_TIMEOUT).await();
+    }
+
+    private void finish(BackupEntry entry, Fate fate) {
+        counts.add(fate, entry.key());
+        progressAt = System.nanoTime();
+    }
+
+    private void retryLater(BackupEntry entry, TrivetException failure) {
+        if (!isTemporary(failure) || System.nanoTime() - progressAt > GIVE_UP_AFTER.toNanos()) {
+            throw failure;
+        }
+        failed.add(entry);
+    }
+}

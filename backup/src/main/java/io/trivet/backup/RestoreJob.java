@@ -1,0 +1,233 @@
+package io.trivet.backup;
+
+import io.trivet.backup.BackupException.Kind;
+import io.trivet.backup.RestoreCounts.Fate;
+import io.trivet.backup.RestoreOptions.Existing;
+import io.trivet.backup.format.BackupEntry;
+import io.trivet.backup.storage.BackupLocation;
+import io.trivet.client.KeyPage;
+import io.trivet.client.ListOptions;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetException;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+
+/**
+ * Writes the keys of a backup into a cluster. It verifies the whole file first. A key that already has its value from
+ * the backup counts as restored, so the same job can continue an interrupted one.
+ */
+public final class RestoreJob {
+    private static final int PARALLEL_BATCHES = 4;
+    private static final int BATCH_KEYS = 1_000;
+    private static final int BATCH_BYTES = 512 << 10;
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+    private static final String CONSOLE_PREFIX = "trivet-console/";
+    private static final String SHEDLOCK_PREFIX = "shedlock/";
+
+    /** The keys that docs/internals/locks.md describes, under any prefix. */
+    private static final Pattern LOCK_KEY = Pattern.compile(
+            "/[\\w%-]+/(lock|semaphore|election)\\.(holder\\.\\d+|waiter\\.\\p{XDigit}+|tickets)\\z");
+
+    private final Vertx vertx;
+    private final TrivetClient client;
+    private final RestoreOptions options;
+    private final ProgressListener progress;
+    private long selectedKeys;
+    private Duration clusterClockLead = Duration.ZERO;
+
+    /** The backup that a restore has used, and what happened to its keys. */
+    public record Result(StoredBackup backup, RestoreCounts counts) {}
+
+    public RestoreJob(Vertx vertx, TrivetClient client, RestoreOptions options, ProgressListener progress) {
+        this.vertx = vertx;
+        this.client = client;
+        this.options = options;
+        this.progress = progress;
+    }
+
+    /**
+     * A dry run returns its counts even if keys conflict; see {@link #requireNoConflicts}.
+     *
+     * @throws BackupException if the restore fails
+     * @throws TrivetException if the cluster is unreachable or refuses the user; no key has changed then
+     */
+    public Result run(BackupLocation location) {
+        // An unreachable cluster must fail now, and not after a large file has been verified.
+        client.admin().whoami().await();
+        BackupSource source;
+        StoredBackup backup;
+        boolean empty;
+        try {
+            source = BackupSource.of(location, options.prefix());
+            backup = verify(source);
+            empty = isTargetEmpty(backup.contents().header().prefix());
+            if (options.dryRun()) {
+                return new Result(backup, new Pass(true, empty).run(source));
+            }
+            if (options.existing() == Existing.FAIL && !empty) {
+                requireNoConflicts(new Pass(true, false).run(source));
+            }
+            raiseFencingNumbers(backup.contents().header().moment());
+        } catch (BackupException failure) {
+            throw failure.followedBy("No key was changed.");
+        }
+        Pass writing = new Pass(false, empty);
+        try {
+            requireNoConflicts(writing.run(source));
+            return new Result(backup, writing.counts);
+        } catch (BackupException | TrivetException failure) {
+            throw new BackupException(
+                    Kind.INCOMPLETE,
+                    String.format(
+                            Locale.ROOT,
+                            "The restore is incomplete: it has stopped after %,d of %,d keys. %s"
+                                    + " Once the cause is gone, run the command again to continue.",
+                            writing.counts.total(),
+                            selectedKeys,
+                            failure.getMessage()));
+        }
+    }
+
+    public static void requireNoConflicts(RestoreCounts counts) {
+        long conflicts = counts.of(Fate.CONFLICTING);
+        if (conflicts > 0) {
+            throw new BackupException(
+                    Kind.CONFLICT,
+                    String.format(
+                            Locale.ROOT,
+                            "%,d %s another value than in the backup: '%s'%s."
+                                    + " Choose --existing keep or --existing overwrite.",
+                            conflicts,
+                            conflicts == 1 ? "key exists with" : "keys exist with",
+                            String.join("', '", counts.someConflicts()),
+                            conflicts > counts.someConflicts().size() ? " and more" : ""));
+        }
+    }
+
+    private StoredBackup verify(BackupSource source) {
+        StoredBackup backup =
+                source.read(entry -> selectedKeys += entry.key().startsWith(options.prefix()) ? 1 : 0, progress);
+        if (selectedKeys == 0 && !options.prefix().isEmpty()) {
+            throw new BackupException(
+                    Kind.NO_KEYS, backup.path() + " has no key that starts with '" + options.prefix() + "'.");
+        }
+        return backup;
+    }
+
+    /** Ignores the keys that no restore writes, such as those of an open console. */
+    private boolean isTargetEmpty(String backupPrefix) {
+        String prefix = backupPrefix.length() > options.prefix().length() ? backupPrefix : options.prefix();
+        KeyPage page = client.list(
+                        prefix,
+                        new ListOptions().setValues(false).setLimit(BATCH_KEYS).setTimeout(RestoreBatch.REQUEST_TIMEOUT))
+                .await();
+        return page.next().isEmpty()
+                && page.entries().stream()
+                        .allMatch(entry -> exclusion(entry.key(), entry.expiresAt().isPresent(), options.skip())
+                                .isPresent());
+    }
+
+    /** The keys of locks always expire, so a similar key without an expiry belongs to an application. */
+    static Optional<Fate> exclusion(String key, boolean expires, List<String> skip) {
+        if (expires && (key.startsWith(SHEDLOCK_PREFIX) || LOCK_KEY.matcher(key).find())) {
+            return Optional.of(Fate.LOCKS);
+        }
+        return key.startsWith(CONSOLE_PREFIX) || skip.stream().anyMatch(key::startsWith)
+                ? Optional.of(Fate.SKIPPED)
+                : Optional.empty();
+    }
+
+    /** The cluster derives the new fencing numbers from its clock, so a clock that is behind would make them too low. */
+    private void raiseFencingNumbers(Instant moment) {
+        Instant clusterTime;
+        try {
+            clusterTime = Instant.parse(client.admin().prepareRestore().await().getString("time"));
+        } catch (TrivetException failure) {
+            throw new BackupException(Kind.CLUSTER, "Cannot start the restore. " + failure.getMessage());
+        }
+        if (clusterTime.isBefore(moment.minus(CLOCK_TOLERANCE))) {
+            throw new BackupException(
+                    Kind.CLUSTER,
+                    "The cluster's clock shows " + clusterTime + ", but the backup is from " + moment
+                            + ". Fencing numbers could go back, so correct the clocks of the nodes.");
+        }
+        clusterClockLead = Duration.between(Instant.now(), clusterTime);
+    }
+
+    /** Reads the file once, and sends its keys in batches. Other threads wait for the batches. */
+    private final class Pass {
+        private final boolean dryRun;
+        private final boolean targetEmpty;
+        private final RestoreCounts counts = new RestoreCounts();
+        private final ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_BATCHES);
+        private final Queue<CompletableFuture<Void>> unfinished = new ArrayDeque<>();
+        private List<BackupEntry> batch = new ArrayList<>();
+        private long batchBytes;
+
+        Pass(boolean dryRun, boolean targetEmpty) {
+            this.dryRun = dryRun;
+            this.targetEmpty = targetEmpty;
+        }
+
+        RestoreCounts run(BackupSource source) {
+            try {
+                awaitBatches(0);
+                source.read(this::add);
+                send();
+                awaitBatches(0);
+                return counts;
+            } finally {
+                threads.shutdownNow();
+            }
+        }
+
+        private void add(BackupEntry entry) {
+            if (!entry.key().startsWith(options.prefix())) {
+                return;
+            }
+            Optional<Fate> excluded = exclusion(entry.key(), entry.expiryMillis() != 0, options.skip());
+            if (excluded.isPresent() || entry.isExpiredAt(Instant.now().plus(clusterClockLead))) {
+                counts.add(excluded.orElse(Fate.EXPIRED), entry.key());
+                return;
+            }
+            batch.add(entry);
+            batchBytes += entry.key().length() + entry.value().length;
+            if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
+                send();
+                // The second half waits in the executor, so that no thread idles behind one slow batch.
+                awaitBatches(2 * PARALLEL_BATCHES);
+            }
+        }
+
+        private void send() {
+            List<BackupEntry> entries = batch;
+            RestoreBatch sender = new RestoreBatch(vertx, client, options.existing(), dryRun, counts);
+            unfinished.add(CompletableFuture.runAsync(() -> sender.run(entries, targetEmpty), threads));
+            batch = new ArrayList<>();
+            batchBytes = 0;
+        }
+
+        private void awaitBatches(int mayRemain) {
+            try {
+                while (unfinished.size() > mayRemain) {
+                    unfinished.remove().join();
+                }
+            } catch (CompletionException failed) {
+                throw failed.getCause() instanceof TrivetException cause ? cause : failed;
+            }
+            progress.update(dryRun ? "Comparing" : "Restoring", counts.total(), selectedKeys, "keys");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.trivet.backup.format;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * The start of a backup file.
+ *
+ * @param moment the time at which the cluster had exactly the keys of this backup
+ * @param prefix empty for a backup of all keys
+ * @param release the release of the node that served the backup
+ */
+public record BackupHeader(String clusterId, Instant moment, String prefix, String release) {
+    private static final byte[] MAGIC = "TRIVETBK".getBytes(StandardCharsets.US_ASCII);
+    private static final int FORMAT_VERSION = 1;
+
+    public JsonObject toJson() {
+        return JsonObject.of(
+                "cluster_id", clusterId, "moment", moment.toString(), "prefix", prefix, "release", release);
+    }
+
+    void write(DataOutput out) throws IOException {
+        byte[] json = toJson().toBuffer().getBytes();
+        out.write(MAGIC);
+        out.writeShort(FORMAT_VERSION);
+        out.writeInt(json.length);
+        out.write(json);
+    }
+
+    static BackupHeader read(DataInput in) throws IOException {
+        if (!Arrays.equals(MAGIC, BackupEntry.readBytes(in, MAGIC.length))) {
+            throw notABackup();
+        }
+        int version = in.readUnsignedShort();
+        if (version != FORMAT_VERSION) {
+            throw new IOException("the backup has format " + version + ", which needs a newer release of trivet");
+        }
+        byte[] bytes = BackupEntry.readBytes(in, in.readInt());
+        try {
+            JsonObject json = new JsonObject(Buffer.buffer(bytes));
+            return new BackupHeader(
+                    json.getString("cluster_id"),
+                    Instant.parse(json.getString("moment")),
+                    Objects.requireNonNull(json.getString("prefix")),
+                    json.getString("release"));
+        } catch (RuntimeException malformed) {
+            throw new DamagedBackupException("its header is malformed");
+        }
+    }
+
+    static IOException notABackup() {
+        return new IOException("the file is not a Trivet backup, or its start is damaged");
+    }
+}

@@ -1,0 +1,114 @@
+package io.trivet.backup.storage;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * A file or folder that a user has named. In a folder, each backup's name tells its moment and its prefix.
+ *
+ * @param name empty if the user has named the folder
+ */
+public record BackupLocation(BackupFolder folder, String name) {
+    private static final Pattern S3_URL = Pattern.compile("s3://([\\w.-]+)(?:/((?:[^/]+/)*)([^/]*))?");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final int MAX_LABEL_LENGTH = 32;
+
+    /** @throws IllegalArgumentException if the text or a variable for S3 is wrong */
+    public static BackupLocation parse(String text, Map<String, String> environment) {
+        Matcher s3 = S3_URL.matcher(text);
+        if (s3.matches()) {
+            boolean wholeBucket = s3.group(2) == null;
+            return new BackupLocation(
+                    new S3Folder(s3.group(1), wholeBucket ? "" : s3.group(2), environment),
+                    wholeBucket ? "" : s3.group(3));
+        }
+        Path path = Path.of(text).toAbsolutePath();
+        // A new backup replaces the file by renaming, which would destroy a device such as /dev/null.
+        boolean special = Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path);
+        if (special || text.matches("|-|\\w+:/.*") || Files.isSymbolicLink(path) && path.startsWith("/dev")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a file, a directory, or a URL such as s3://bucket/folder/.");
+        }
+        return text.endsWith("/") || Files.isDirectory(path)
+                ? new BackupLocation(new LocalFolder(path), "")
+                : new BackupLocation(
+                        new LocalFolder(path.getParent()), path.getFileName().toString());
+    }
+
+    public boolean isFolder() {
+        return name.isEmpty();
+    }
+
+    /** Returns the file for a new backup. */
+    public BackupLocation fileFor(Instant moment, String prefix) {
+        return isFolder() ? new BackupLocation(folder, "trivet-" + TIME.format(moment) + ending(prefix)) : this;
+    }
+
+    /** Returns this file, or else the folder's newest backup that was made with this prefix or without any. */
+    public BackupLocation newestFile(String prefix) throws IOException {
+        if (!isFolder()) {
+            return this;
+        }
+        return backups(Pattern.quote(ending(prefix)) + "|" + Pattern.quote(ending("")))
+                .findFirst()
+                .map(newest -> new BackupLocation(folder, newest))
+                .orElseThrow(() -> new IOException("the folder has no backup of all keys"
+                        + (prefix.isEmpty() ? "" : " or of this prefix") + ". Name a file in it"));
+    }
+
+    /**
+     * Keeps this file and the newest other backups of the prefix, and returns the paths of the deleted backups.
+     *
+     * @param keep includes this file, which stays even if a wrong clock has made it look old
+     */
+    public List<String> deleteOlderBackups(String prefix, int keep) throws IOException {
+        List<String> older = backups(Pattern.quote(ending(prefix)))
+                .filter(other -> !other.equals(name))
+                .skip(keep - 1)
+                .toList();
+        for (String other : older) {
+            folder.delete(other);
+        }
+        return older.stream().map(folder::pathOf).toList();
+    }
+
+    /** Returns the newest first. */
+    private Stream<String> backups(String endingPattern) throws IOException {
+        return folder.list().stream()
+                .filter(Pattern.compile("trivet-\\d{8}T\\d{6}Z(" + endingPattern + ")")
+                        .asMatchPredicate())
+                .sorted(Comparator.reverseOrder());
+    }
+
+    /** The label is for people. The checksum separates prefixes that have the same label. */
+    private static String ending(String prefix) {
+        if (prefix.isEmpty()) {
+            return ".backup";
+        }
+        String label = prefix.replaceAll("[^A-Za-z0-9]+", "_");
+        CRC32 checksum = new CRC32();
+        checksum.update(prefix.getBytes(StandardCharsets.UTF_8));
+        return "-" + label.substring(0, Math.min(label.length(), MAX_LABEL_LENGTH)) + "-"
+                + HexFormat.of().toHexDigits((int) checksum.getValue()) + ".backup";
+    }
+
+    @Override
+    public String toString() {
+        return folder.pathOf(name);
+    }
+}

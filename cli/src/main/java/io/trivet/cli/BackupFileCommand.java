@@ -1,0 +1,116 @@
+package io.trivet.cli;
+
+import io.trivet.backup.BackupSource;
+import io.trivet.backup.StoredBackup;
+import io.trivet.backup.format.BackupEntry;
+import io.trivet.backup.storage.BackupLocation;
+import io.vertx.core.json.JsonObject;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** A command that reads a backup, and needs no cluster. */
+@Command(
+        footerHeading = "%nExamples:%n",
+        parameterListHeading = "%n",
+        optionListHeading = "%nOptions:%n",
+        abbreviateSynopsis = true)
+abstract class BackupFileCommand {
+    static final String SOURCE_HELP =
+            "A file or s3://BUCKET/PATH. A directory, or a path that ends with a slash, means its newest backup.";
+
+    @Parameters(paramLabel = "SOURCE", description = SOURCE_HELP)
+    private String source;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "In a directory, also considers the backups that were made with this prefix.")
+    String prefix = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "text (default) or json.")
+    private SharedOptions.Format format;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Shows this help.")
+    private boolean help;
+
+    @ParentCommand
+    private ClientCommand parent;
+
+    /** Returns the exit code, or throws a {@link CliFailure}. */
+    abstract int execute(StandardStreams streams);
+
+    final boolean json() {
+        return format == null ? parent.shared.json() : format == SharedOptions.Format.JSON;
+    }
+
+    final BackupSource open() {
+        return BackupSource.of(BackupLocation.parse(source, System.getenv()), prefix);
+    }
+
+    final StoredBackup verify(StandardStreams streams) {
+        return BackupOutput.run(streams, progress -> open().read(entry -> {}, progress));
+    }
+
+    @Command(
+            name = "verify",
+            description = "Checks that a backup is complete and undamaged.",
+            footer = {"  trivet backup verify shop.backup", "  trivet backup verify s3://backups/trivet/"})
+    static final class Verify extends BackupFileCommand {
+        @Override
+        int execute(StandardStreams streams) {
+            StoredBackup backup = verify(streams);
+            if (json()) {
+                streams.printJson(BackupOutput.json(backup));
+            } else {
+                streams.printFields(backup.path() + " is intact.");
+            }
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "inspect",
+            description = "Describes a backup, or lists its keys.",
+            footer = {
+                "  trivet backup inspect /var/backups/trivet/",
+                "  trivet backup inspect shop.backup --keys --prefix shop/orders/ | sort"
+            })
+    static final class Inspect extends BackupFileCommand {
+        @Option(names = "--keys", description = "Lists the keys that start with --prefix, in no particular order.")
+        private boolean keys;
+
+        @Override
+        int execute(StandardStreams streams) {
+            if (keys) {
+                BackupOutput.run(streams, unused -> open().read(entry -> print(entry, streams)));
+            } else {
+                BackupOutput.describe(verify(streams), json(), streams);
+            }
+            return 0;
+        }
+
+        private void print(BackupEntry entry, StandardStreams streams) {
+            if (!entry.key().startsWith(prefix)) {
+                return;
+            }
+            if (!json()) {
+                streams.printFields(entry.key());
+                return;
+            }
+            JsonObject line = JsonObject.of(
+                    "key", entry.key(), "size", entry.value().length, "type", entry.type(), "version", entry.version());
+            streams.printJson(
+                    entry.expiresAt() == null
+                            ? line
+                            : line.put("expires_at", entry.expiresAt().toString()));
+        }
+    }
+}
