@@ -19,6 +19,7 @@ class CliUsageTest {
         incr a | Unknown command 'incr'. Did you mean 'increment'?
         stauts | Unknown command 'stauts'. Did you mean 'status'?
         --load-balancer local up | 'local' must be the first argument.
+        backup verfy a | Unknown command 'verfy'. Did you mean 'verify'?
         frobnicate | Unknown command 'frobnicate'.
         put a 1 --tll=1h | Unknown option '--tll'. Did you mean '--ttl'?
         increment n 1.5 | Invalid value for AMOUNT: '1.5' is not a 64-bit integer.

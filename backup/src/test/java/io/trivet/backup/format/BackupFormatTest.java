@@ -1,0 +1,111 @@
+package io.trivet.backup.format;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+
+class BackupFormatTest {
+    private static final BackupHeader HEADER =
+            new BackupHeader("c0ffee", Instant.parse("2027-01-05T03:00:41.123Z"), "shop/", "1.0.0");
+    private static final List<BackupEntry> ENTRIES = List.of(
+            new BackupEntry("shop/gr\u00fcn", 7, 0, "text/plain", new byte[] {'h', 'i'}),
+            new BackupEntry("shop/empty", 1, 1_900_000_000_000L, "application/octet-stream", new byte[0]));
+
+    /** Every later release must read this file, so never change it. */
+    @Test
+    void readsAndWritesTheSampleOfFormat1() throws IOException {
+        byte[] sample;
+        try (InputStream in = getClass().getResourceAsStream("format-1.backup")) {
+            sample = in.readAllBytes();
+        }
+        List<BackupEntry> entries = new ArrayList<>();
+        assertEquals(
+                new BackupContents(HEADER, 2, 2), BackupReader.read(new ByteArrayInputStream(sample), entries::add));
+        assertArrayEquals(
+                ENTRIES.stream().map(BackupEntry::encode).toArray(),
+                entries.stream().map(BackupEntry::encode).toArray());
+        assertArrayEquals(decompress(sample), decompress(file()));
+    }
+
+    @Test
+    void refusesEveryTruncation() throws IOException {
+        byte[] file = file();
+        for (int length = 0; length < file.length; length++) {
+            refusal(Arrays.copyOf(file, length));
+        }
+    }
+
+    @Test
+    void refusesEveryFlippedByte() throws IOException {
+        byte[] file = file();
+        for (int position = 0; position < file.length; position++) {
+            // In these bytes, gzip only notes a time, the compression level and the operating system.
+            if (position < 4 || position > 9) {
+                refusal(flip(file, position));
+            }
+        }
+    }
+
+    @Test
+    void doesNotRelyOnTheChecksumOfGzip() throws IOException {
+        byte[] content = decompress(file());
+        for (int position = 0; position < content.length; position++) {
+            refusal(compress(flip(content, position)));
+        }
+        refusal(compress(Arrays.copyOf(content, content.length + 1)));
+    }
+
+    @Test
+    void explainsAFileOfAnotherKind() throws IOException {
+        byte[] newer = decompress(file());
+        newer[9] = 2;
+        assertEquals("the backup has format 2, which needs a newer release of trivet", refusal(compress(newer)));
+        assertEquals("the file is not a Trivet backup, or its start is damaged", refusal(new byte[100]));
+        assertEquals(refusal(new byte[100]), refusal(compress(new byte[100])));
+    }
+
+    private static String refusal(byte[] file) {
+        return assertThrows(IOException.class, () -> BackupReader.read(new ByteArrayInputStream(file), entry -> {}))
+                .getMessage();
+    }
+
+    private static byte[] file() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        BackupWriter writer = new BackupWriter(out, HEADER);
+        for (BackupEntry entry : ENTRIES) {
+            writer.write(entry);
+        }
+        writer.finish();
+        return out.toByteArray();
+    }
+
+    private static byte[] flip(byte[] bytes, int position) {
+        byte[] changed = bytes.clone();
+        changed[position] = (byte) ~changed[position];
+        return changed;
+    }
+
+    private static byte[] decompress(byte[] file) throws IOException {
+        return new GZIPInputStream(new ByteArrayInputStream(file)).readAllBytes();
+    }
+
+    private static byte[] compress(byte[] content) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
+            gzip.write(content);
+        }
+        return out.toByteArray();
+    }
+}

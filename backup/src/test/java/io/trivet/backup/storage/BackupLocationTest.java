@@ -1,0 +1,86 @@
+package io.trivet.backup.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupLocationTest {
+    @TempDir
+    Path directory;
+
+    private BackupLocation folder() {
+        return BackupLocation.parse(directory.toString(), Map.of());
+    }
+
+    private BackupLocation backup(int second, String prefix) throws IOException {
+        BackupLocation file = folder().fileFor(Instant.ofEpochSecond(second), prefix);
+        Files.createFile(Path.of(file.toString()));
+        return file;
+    }
+
+    @Test
+    void deletesOnlyOlderBackupsOfTheSamePrefixAndNeverTheNewOne() throws IOException {
+        Files.createFile(directory.resolve("trivet-19700101T000000Z.backup.copy"));
+        backup(1, "");
+        backup(2, "a-");
+        BackupLocation withWrongClock = backup(3, "a/");
+        BackupLocation older = backup(4, "a/");
+        backup(5, "a/");
+        assertEquals(List.of(older.toString()), withWrongClock.deleteOlderBackups("a/", 2));
+        assertEquals(5, folder().folder().list().size());
+    }
+
+    @Test
+    void aFolderMeansItsNewestBackupThatHasTheWantedKeys() throws IOException {
+        BackupLocation shop = backup(3, "shop/");
+        assertThrows(IOException.class, () -> folder().newestFile(""));
+        backup(1, "");
+        BackupLocation all = backup(2, "");
+        assertEquals("trivet-19700101T000002Z.backup", folder().newestFile("").name());
+        assertEquals(all.name(), folder().newestFile("other/").name());
+        assertEquals(shop.name(), folder().newestFile("shop/").name());
+    }
+
+    @Test
+    void onlyACommitReplacesAFile() throws IOException {
+        Path file = Files.writeString(directory.resolve("a"), "old");
+        Files.setLastModifiedTime(Files.createFile(directory.resolve(".trivet-1.partial")), FileTime.fromMillis(1));
+        try (PendingFile pending = folder().folder().create("a", 1)) {
+            pending.write('x');
+        }
+        assertEquals(Set.of("a"), Set.copyOf(folder().folder().list()));
+        assertEquals("old", Files.readString(file));
+        try (PendingFile pending = folder().folder().create("a", 1)) {
+            pending.write('y');
+            assertEquals(1, pending.commit());
+        }
+        assertEquals("y", Files.readString(file));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
+    @Test
+    void refusesTargetsThatAreNoFiles() {
+        for (String text : List.of("", "-", "/dev/null", "/dev/stdout", "gs://a/b", "s3://", "s3:/a", "s3://a//b")) {
+            assertThrows(IllegalArgumentException.class, () -> BackupLocation.parse(text, Map.of()), text);
+        }
+    }
+
+    @Test
+    void findsTheUrlOfABucket() {
+        assertEquals("https://a.s3.eu-west-1.amazonaws.com", S3Bucket.urlOf("a", "eu-west-1", Map.of()));
+        assertEquals("https://s3.eu-west-1.amazonaws.com/a.b", S3Bucket.urlOf("a.b", "eu-west-1", Map.of()));
+        assertEquals("https://s/a", S3Bucket.urlOf("a", "r", Map.of("AWS_ENDPOINT_URL", "https://s:443/")));
+        assertEquals("http://s:443/a", S3Bucket.urlOf("a", "r", Map.of("AWS_ENDPOINT_URL", "http://s:443")));
+    }
+}
