@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Reads the backup stream of one node into a spool. The HTTP API describes the frames. */
+/** Reads the backup stream of one node into a spool. docs/internals/backups.md describes the frames. */
 final class FrameReceiver {
     /** The type of the failure if the node itself has given up. */
     static final String GIVEN_UP = "backup-failed";

@@ -3,7 +3,7 @@ package io.trivet.client;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 
-/** The response to {@code GET /v1/backup}, whose frames the HTTP API describes. The node sends only as you read. */
+/** The response to {@code GET /v1/backup}. The node sends its frames only as fast as you read. */
 public interface BackupDownload extends AutoCloseable {
     /**
      * Returns the next bytes, or an empty buffer at the end. Wait for the result before you read again. The future
