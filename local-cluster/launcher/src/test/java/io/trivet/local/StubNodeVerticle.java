@@ -1,9 +1,11 @@
 package io.trivet.local;
 
+import io.trivet.settings.InvalidSettingsException;
 import io.trivet.worker.WorkerExit;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 
 /** Stands in for a worker or controller. It only reports its readiness and its settings. */
 public class StubNodeVerticle extends VerticleBase {
@@ -46,7 +48,7 @@ public class StubNodeVerticle extends VerticleBase {
     public static final class Broken extends StubNodeVerticle {
         @Override
         public Future<?> start() {
-            return Future.failedFuture("This stub is broken.");
+            return Future.failedFuture(new InvalidSettingsException(List.of("This stub is broken.")));
         }
     }
 }
