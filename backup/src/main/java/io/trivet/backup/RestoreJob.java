@@ -37,8 +37,8 @@ public final class RestoreJob {
     private static final String SHEDLOCK_PREFIX = "shedlock/";
 
     /** The keys that docs/internals/locks.md describes, under any prefix. */
-    private static final Pattern LOCK_KEY = Pattern.compile(
-            "/[\\w%-]+/(lock|semaphore|election)\\.(holder\\.\\d+|waiter\\.\\p{XDigit}+|tickets)\\z");
+    private static final Pattern LOCK_KEY =
+            Pattern.compile("/[\\w%-]+/(lock|semaphore|election)\\.(holder\\.\\d+|waiter\\.\\p{XDigit}+|tickets)\\z");
 
     private final Vertx vertx;
     private final TrivetClient client;
@@ -131,11 +131,15 @@ public final class RestoreJob {
         String prefix = backupPrefix.length() > options.prefix().length() ? backupPrefix : options.prefix();
         KeyPage page = client.list(
                         prefix,
-                        new ListOptions().setValues(false).setLimit(BATCH_KEYS).setTimeout(RestoreBatch.REQUEST_TIMEOUT))
+                        new ListOptions()
+                                .setValues(false)
+                                .setLimit(BATCH_KEYS)
+                                .setTimeout(RestoreBatch.REQUEST_TIMEOUT))
                 .await();
         return page.next().isEmpty()
                 && page.entries().stream()
-                        .allMatch(entry -> exclusion(entry.key(), entry.expiresAt().isPresent(), options.skip())
+                        .allMatch(entry -> exclusion(
+                                        entry.key(), entry.expiresAt().isPresent(), options.skip())
                                 .isPresent());
     }
 

@@ -65,7 +65,8 @@ class ScriptedBackupIT implements ProgressListener {
 
     @Test
     void startsAgainAfterABrokenStreamAndDropsExpiredKeys() {
-        script.add(request -> start(request, "stale=1").onComplete(sent -> request.connection().close()));
+        script.add(request -> start(request, "stale=1")
+                .onComplete(sent -> request.connection().close()));
         script.add(request -> {
             start(request, "kept=1");
             request.response().write(entriesFrame(new BackupEntry("old", 1, 1, "a/b", new byte[0]).encode()));
@@ -145,7 +146,10 @@ class ScriptedBackupIT implements ProgressListener {
     }
 
     private static Buffer frame(char type, Buffer payload) {
-        return Buffer.buffer().appendByte((byte) type).appendInt(payload.length()).appendBuffer(payload);
+        return Buffer.buffer()
+                .appendByte((byte) type)
+                .appendInt(payload.length())
+                .appendBuffer(payload);
     }
 
     @Override

@@ -46,7 +46,8 @@ final class S3Bucket {
             .build();
 
     S3Bucket(String bucket, Map<String, String> environment) {
-        String region = variable(environment, "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1");
+        String region =
+                variable(environment, "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1");
         url = urlOf(bucket, region, environment);
         signer = Client.s3()
                 .region(region)

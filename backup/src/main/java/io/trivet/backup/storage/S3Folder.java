@@ -44,8 +44,10 @@ final class S3Folder implements BackupFolder {
         List<String> names = new ArrayList<>();
         List<XmlElement> next = List.of();
         do {
-            Request request =
-                    bucket.request("").query("list-type", "2").query("prefix", path).query("delimiter", "/");
+            Request request = bucket.request("")
+                    .query("list-type", "2")
+                    .query("prefix", path)
+                    .query("delimiter", "/");
             next.forEach(token -> request.query("continuation-token", token.content()));
             XmlElement page = bucket.sendForXml(request, "ListBucketResult");
             page.childrenWithName("Contents")
@@ -73,7 +75,8 @@ final class S3Folder implements BackupFolder {
             throw bucket.refusal(response);
         }
         // A server may omit the header if the range covers the whole object.
-        Matcher range = CONTENT_RANGE.matcher(response.firstHeader("Content-Range").orElse(""));
+        Matcher range =
+                CONTENT_RANGE.matcher(response.firstHeader("Content-Range").orElse(""));
         byte[] bytes = response.content();
         return new Block(bytes, range.matches() ? Long.parseLong(range.group(1)) : bytes.length);
     }

@@ -68,7 +68,9 @@ final class S3Upload extends PendingFile {
     public long commit() throws IOException {
         sendPart(Arrays.copyOf(part, filled));
         bucket.sendForXml(
-                request(HttpMethod.POST).header("Content-Type", "application/xml").requestBody(sentParts.toString()),
+                request(HttpMethod.POST)
+                        .header("Content-Type", "application/xml")
+                        .requestBody(sentParts.toString()),
                 "CompleteMultipartUploadResult");
         open.set(false);
         return size;

@@ -1,6 +1,5 @@
 package io.trivet.client.impl;
 
-import java.time.Duration;
 import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.impl.NodeRequest.Kind;
@@ -9,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 
 /** Implements {@link TrivetAdmin}. */

@@ -51,11 +51,10 @@ final class BackupConnection implements BackupDownload {
     }
 
     private Future<BackupDownload> readRefusal(Buffer body) {
-        return read().compose(bytes ->
-                bytes.length() > 0 && body.appendBuffer(bytes).length() < MAX_UNREAD_BYTES
-                        ? readRefusal(body)
-                        : Future.failedFuture(
-                                Problem.of(response.statusCode(), body).toNotDone()));
+        return read().compose(bytes -> bytes.length() > 0
+                        && body.appendBuffer(bytes).length() < MAX_UNREAD_BYTES
+                ? readRefusal(body)
+                : Future.failedFuture(Problem.of(response.statusCode(), body).toNotDone()));
     }
 
     @Override
@@ -63,8 +62,8 @@ final class BackupConnection implements BackupDownload {
         Promise<Buffer> result = client.callerPromise();
         client.context().emit(now -> {
             reader = result;
-            silenceTimer = client.context()
-                    .setTimer(SILENCE_MILLIS, id -> onBroken(new IOException("no response for 10 s")));
+            silenceTimer =
+                    client.context().setTimer(SILENCE_MILLIS, id -> onBroken(new IOException("no response for 10 s")));
             answerReader();
             response.resume();
         });
