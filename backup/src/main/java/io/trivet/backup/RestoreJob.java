@@ -153,7 +153,7 @@ public final class RestoreJob {
                 : Optional.empty();
     }
 
-    /** The cluster derives the new fencing numbers from its clock, so a clock that is behind would make them too low. */
+    /** The cluster derives the new fencing numbers from its clock, so a late clock would make them too low. */
     private void raiseFencingNumbers(Instant moment) {
         Instant clusterTime;
         try {

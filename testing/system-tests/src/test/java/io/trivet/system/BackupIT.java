@@ -168,7 +168,7 @@ class BackupIT {
             } finally {
                 writers.forEach(SlidingWriter::stop);
             }
-            fixture.cluster().lose("w2");
+            fixture.cluster().run("kill", "pg2");
             documented("One database is lost").exits(0);
             fixture.inspector().awaitSettled();
         });
