@@ -63,7 +63,8 @@ final class BackupOutput implements ProgressListener {
         }
         shownAt = now;
         long elapsed = now - stepStartedAt;
-        String bar = " " + MoveProgressBar.draw((int) (BAR_STEPS * Math.min(done, total) / Math.max(total, 1)), BAR_STEPS);
+        String bar =
+                " " + MoveProgressBar.draw((int) (BAR_STEPS * Math.min(done, total) / Math.max(total, 1)), BAR_STEPS);
         String estimate = done == 0 || done >= total || elapsed < ESTIMATE_AFTER_MILLIS
                 ? ""
                 : ", about " + count(1 + elapsed * (total - done) / done / 1_000) + " s left";

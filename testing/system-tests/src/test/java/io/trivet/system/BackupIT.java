@@ -105,7 +105,8 @@ class BackupIT {
             assertFalse(minio.hasUnfinishedUploads());
 
             client.delete("large/0").await();
-            JsonObject restored = run("trivet restore --prefix large/ -o json " + to).json();
+            JsonObject restored =
+                    run("trivet restore --prefix large/ -o json " + to).json();
             assertEquals(second.json(), restored.getJsonObject("backup"));
             assertEquals(List.of(1, LARGE_VALUES - 1), counts(restored, "created", "unchanged"));
             assertEquals(value, get("large/0").value());
@@ -225,7 +226,8 @@ class BackupIT {
             Map<String, BackupEntry> saved = newestBackup();
             Map<String, BackupEntry> restored = read("restored.backup");
             assertEquals(saved.keySet(), restored.keySet());
-            saved.forEach((key, entry) -> assertArrayEquals(entry.encode(), restored.get(key).encode(), key));
+            saved.forEach((key, entry) ->
+                    assertArrayEquals(entry.encode(), restored.get(key).encode(), key));
             assertTrue(get("bulk/1").fencingNumber().orElseThrow() > highestFencingNumber);
             long fresh = client.put("not-in-the-backup", "3").await().fencingNumber();
             assertTrue(fresh > highestFencingNumber && fresh < 1L << 53, "fencing number " + fresh);
@@ -251,7 +253,8 @@ class BackupIT {
     }
 
     private ShellRun run(String script) throws IOException {
-        fixture.log("Running: %s", script.lines().reduce((earlier, later) -> later).orElseThrow());
+        fixture.log(
+                "Running: %s", script.lines().reduce((earlier, later) -> later).orElseThrow());
         return new ShellRun(script, directory, environment);
     }
 

@@ -37,11 +37,16 @@ public final class MinioServer implements AutoCloseable {
                 .redirectOutput(directory.resolve("minio.log").toFile());
         builder.environment()
                 .putAll(Map.of(
-                        "HOME", directory.toString(),
-                        "MINIO_ROOT_USER", USER,
-                        "MINIO_ROOT_PASSWORD", PASSWORD,
-                        "MINIO_BROWSER", "off",
-                        "MINIO_UPDATE", "off"));
+                        "HOME",
+                        directory.toString(),
+                        "MINIO_ROOT_USER",
+                        USER,
+                        "MINIO_ROOT_PASSWORD",
+                        PASSWORD,
+                        "MINIO_BROWSER",
+                        "off",
+                        "MINIO_UPDATE",
+                        "off"));
         process = builder.start();
     }
 
