@@ -47,6 +47,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${installation}/lib</outputDirectory>
+          <!-- Otherwise the manifest misses a jar that another module has added. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifest>
               <addClasspath>true</addClasspath>
