@@ -11,6 +11,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options of testing/simulate that its modes share. The default of an empty option depends on the mode. */
 final class SimulateOptions {
+    private static final int QUICK_SEEDS = 5_000;
+
     @Option(names = "--seeds", paramLabel = "N", converter = PositiveNumber.class, description = "The number of seeds.")
     Optional<Integer> seeds = Optional.empty();
 
@@ -43,6 +45,9 @@ final class SimulateOptions {
             description = "Add backups and restores. This changes the histories and selects their mutants.")
     boolean backups;
 
+    @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
+    private boolean quick;
+
     @Option(
             names = "--threads",
             paramLabel = "T",
@@ -72,6 +77,7 @@ final class SimulateOptions {
         List<Mutant> candidates = backups ? Mutants.backup() : watch ? Mutants.watch() : Mutants.protocol();
         return candidates.stream()
                 .filter(candidate -> candidate.name().contains(mutant.orElse("")))
+                .filter(candidate -> !quick || candidate.maxSeeds() <= QUICK_SEEDS)
                 .toList();
     }
 
