@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.postgres.DirectoryCache;
 import io.trivet.certs.AtomicFiles;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.FileTrees;
@@ -39,7 +40,7 @@ public record ClusterDirectory(Path path) {
         return Optional.ofNullable(System.getenv("XDG_DATA_HOME"))
                 .filter(value -> !value.isBlank())
                 .map(Path::of)
-                .orElse(Path.of(System.getProperty("user.home"), ".local", "share"))
+                .orElse(DirectoryCache.userHome().resolve(".local/share"))
                 .resolve("trivet");
     }
 

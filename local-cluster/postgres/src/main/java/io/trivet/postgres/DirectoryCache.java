@@ -18,8 +18,7 @@ public record DirectoryCache(Path home) {
 
     /** Root uses the system-wide cache, because the user that runs PostgreSQL cannot enter root's home directory. */
     public static DirectoryCache named(String name) {
-        Path fallback =
-                PostgresOsUser.isRoot() ? Path.of("/var/cache") : Path.of(System.getProperty("user.home"), ".cache");
+        Path fallback = PostgresOsUser.isRoot() ? Path.of("/var/cache") : userHome().resolve(".cache");
         return new DirectoryCache(Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(value -> !value.isBlank())
                 .map(Path::of)
@@ -27,6 +26,12 @@ public record DirectoryCache(Path home) {
                 .resolve("trivet")
                 .resolve(name)
                 .toAbsolutePath());
+    }
+
+    /** Java takes {@code user.home} from the user database, and ignores {@code HOME}. */
+    public static Path userHome() {
+        String home = System.getenv().getOrDefault("HOME", "");
+        return Path.of(home.isBlank() ? System.getProperty("user.home") : home);
     }
 
     /** Returns the directory with this name, and creates it if needed. The creator must not use this cache. */

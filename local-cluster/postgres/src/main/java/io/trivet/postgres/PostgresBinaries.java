@@ -15,6 +15,9 @@ import org.tukaani.xz.XZInputStream;
 public record PostgresBinaries(Path home) {
     static final String HOME_VARIABLE = "POSTGRES_HOME";
 
+    private static final String INSTALL_ADVICE =
+            "Install PostgreSQL 14 to 18, and set " + HOME_VARIABLE + " to the parent of its bin directory.";
+
     /** Returns the installation in POSTGRES_HOME if that variable is set, and the bundled binaries otherwise. */
     public static PostgresBinaries current() {
         return installed().orElseGet(PostgresBinaries::bundled);
@@ -29,11 +32,11 @@ public record PostgresBinaries(Path home) {
 
     /** Unpacks the bundled binaries into the user's cache, unless they are already there. */
     private static PostgresBinaries bundled() {
-        String name = Platform.current().archiveName();
+        Platform platform = Platform.current();
         URL archive = Optional.ofNullable(
-                        PostgresBinaries.class.getClassLoader().getResource(name))
-                .orElseThrow(() -> new PostgresException("Cannot find " + name
-                        + " on the class path. Add the io.zonky.test.postgres artifact for this platform."));
+                        PostgresBinaries.class.getClassLoader().getResource(platform.archiveName()))
+                .orElseThrow(() -> new PostgresException("This installation of Trivet does not include PostgreSQL for "
+                        + platform.os() + " on " + platform.architecture() + ". " + INSTALL_ADVICE));
         DirectoryCache cache = DirectoryCache.named("postgres");
         String errorPrefix =
                 "Cannot unpack PostgreSQL into " + cache.home() + " (set XDG_CACHE_HOME to change the location)";
@@ -128,9 +131,7 @@ public record PostgresBinaries(Path home) {
 
         private PostgresException unsupported() {
             return new PostgresException("Trivet does not bundle PostgreSQL for " + os + " on " + architecture
-                    + ", only for Linux (glibc) and macOS, on x86-64 and arm64."
-                    + " Install PostgreSQL 14 to 18, and set " + PostgresBinaries.HOME_VARIABLE
-                    + " to the parent of its bin directory.");
+                    + ", only for Linux (glibc) and macOS, on x86-64 and arm64. " + INSTALL_ADVICE);
         }
     }
 }
