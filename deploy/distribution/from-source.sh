@@ -93,7 +93,7 @@ quietly() {
 }
 
 maven() {
-  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package "$2"
+  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package -Dtests.skipQuick "$2"
 }
 
 # Escapes a text for use in a regular expression.
