@@ -51,13 +51,6 @@ final class UsersCommand {
             description = "The users file. Default: users.json.")
     private Path file = Path.of("users.json");
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            scope = ScopeType.INHERIT,
-            description = "Shows this help.")
-    private boolean help;
-
     @Command(description = "Adds a user, and prints the user's first token.")
     int add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
         return reportFailure(() -> {
@@ -161,7 +154,11 @@ final class UsersCommand {
         @Parameters(paramLabel = "NAME")
         private String name;
 
-        @Option(names = "--role", paramLabel = "ROLE", required = true, description = "client, viewer or operator.")
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                required = true,
+                description = "client, viewer, backup or operator.")
         private String role;
 
         @Option(names = "--read", paramLabel = "PREFIX", description = "Allows reading these keys; '' means all.")

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """
@@ -133,6 +134,7 @@ final class BenchmarkOptions {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
+            scope = ScopeType.INHERIT,
             description = "Show this help.")
     private boolean help;
 
