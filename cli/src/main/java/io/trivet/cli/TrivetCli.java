@@ -136,6 +136,7 @@ public final class TrivetCli {
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
         return root.addSubcommand("server", ScriptCommand.describedAs("Runs one worker or controller."))
                 .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))
+                .addSubcommand(new InitCommand())
                 .addSubcommand(new UsersCommand())
                 .addSubcommand(new CertsCommand())
                 .addSubcommand(new Completion())

@@ -1,0 +1,138 @@
+package io.trivet.cli;
+
+import io.trivet.auth.OidcNames;
+import io.trivet.auth.StoredToken;
+import io.trivet.auth.User;
+import io.trivet.auth.UserEntry;
+import io.trivet.auth.UserRole;
+import io.trivet.auth.UsersFileEditor;
+import io.trivet.certs.AtomicFiles;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The directory that {@code trivet init} writes. It is also the directory of the certificate authority, so
+ * {@code trivet certs} renews the hosts' certificates in place.
+ */
+record ClusterFiles(Path path) {
+    static final String USERS = "users.json";
+    static final String PASSWORD = "postgres.password";
+
+    private static final String WORKER = "worker.json";
+    private static final int PASSWORD_BYTES = 24;
+    /** In /etc/trivet, root owns the files, and the nodes read them through their group. */
+    private static final String FOR_NODES = "rw-r-----";
+
+    /** The facts that a new worker needs about the other hosts. */
+    record Existing(int highestWorker, List<String> seedNodes) {}
+
+    void createEmpty() throws IOException {
+        if (Files.exists(path) && !entries().isEmpty()) {
+            throw new CliFailure(
+                    CliFailure.LOCAL,
+                    path + " is not empty. Nothing was written. Use --add to add hosts to its cluster,"
+                            + " or choose another directory with --out.");
+        }
+        if (!Files.isDirectory(path)) {
+            Files.createDirectories(path);
+        }
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    void requireNewHost(String host) {
+        if (Files.exists(path.resolve(host))) {
+            throw new CliFailure(
+                    CliFailure.LOCAL,
+                    path.resolve(host) + " exists already. Nothing was written. Name only new hosts.");
+        }
+    }
+
+    Existing readExisting() throws IOException {
+        int highest = 0;
+        Set<String> seedNodes = new LinkedHashSet<>();
+        for (Path host : Files.isDirectory(path) ? entries() : List.<Path>of()) {
+            if (Files.exists(host.resolve(WORKER))) {
+                Existing worker = readWorker(host.resolve(WORKER));
+                highest = Math.max(highest, worker.highestWorker());
+                seedNodes.addAll(worker.seedNodes());
+            }
+        }
+        if (seedNodes.isEmpty()) {
+            throw new CliFailure(
+                    CliFailure.LOCAL,
+                    path + " has no cluster. Nothing was written. Name the directory of 'trivet init' with --out.");
+        }
+        return new Existing(highest, List.copyOf(seedNodes));
+    }
+
+    private static Existing readWorker(Path file) throws IOException {
+        try {
+            JsonObject settings = new JsonObject(Files.readString(file));
+            String name = settings.getString("NAME", "");
+            return new Existing(
+                    name.matches("w\\d{1,9}") ? Integer.parseInt(name.substring(1)) : 0,
+                    settings.getValue("SEED_NODES") instanceof JsonArray nodes
+                            ? nodes.stream().map(String::valueOf).toList()
+                            : List.of());
+        } catch (DecodeException invalid) {
+            throw new CliFailure(
+                    CliFailure.LOCAL, file + " is not a valid JSON object. Nothing was written. Correct the file.");
+        }
+    }
+
+    void writeUsers(Instant expiry) throws IOException {
+        // The patterns of "trivet certs" cover only keys and certificates.
+        AtomicFiles.replace(path.resolve(".gitignore"), "*\n", FOR_NODES);
+        addUser("admin", UserRole.OPERATOR, expiry);
+        addUser("backup", UserRole.BACKUP, expiry);
+        addUser("prometheus", UserRole.VIEWER, expiry);
+    }
+
+    private void addUser(String name, UserRole role, Instant expiry) throws IOException {
+        String token = StoredToken.randomToken();
+        new UsersFileEditor(path.resolve(USERS), AtomicFiles::replace)
+                .add(new UserEntry(
+                        User.of(name, role, Optional.empty(), Optional.empty()),
+                        List.of(StoredToken.of(token, expiry)),
+                        Optional.empty(),
+                        OidcNames.NONE));
+        AtomicFiles.replace(path.resolve(name + ".token"), token + "\n", FOR_NODES);
+    }
+
+    void writeController(String host, JsonObject settings) throws IOException {
+        AtomicFiles.replace(path.resolve(host).resolve("controller.json"), settings.encodePrettily() + "\n", FOR_NODES);
+    }
+
+    /** Completes a directory that already has the host's certificate. */
+    void writeWorker(String host, JsonObject settings) throws IOException {
+        Path directory = path.resolve(host);
+        byte[] password = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(password);
+        AtomicFiles.replace(directory.resolve(PASSWORD), HexFormat.of().formatHex(password) + "\n", FOR_NODES);
+        AtomicFiles.replace(directory.resolve(WORKER), settings.encodePrettily() + "\n", FOR_NODES);
+        Files.setPosixFilePermissions(directory.resolve("tls.key"), PosixFilePermissions.fromString(FOR_NODES));
+        // Copies would grow old. Sending a host its files again would then bring back revoked tokens.
+        for (String shared : List.of(USERS, "backup.token")) {
+            Files.createSymbolicLink(directory.resolve(shared), Path.of("..", shared));
+        }
+    }
+
+    private List<Path> entries() throws IOException {
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.sorted().toList();
+        }
+    }
+}
