@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.trivet</groupId>
@@ -9,12 +10,23 @@
   <packaging>pom</packaging>
   <name>Trivet</name>
   <description>A fault-tolerant distributed key-value store on Vert.x</description>
+  <url>${trivet.repository}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The Trivet authors</name>
+      <email>${trivet.email}</email>
+    </developer>
+  </developers>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${trivet.repository}</url>
+    <connection>scm:git:${trivet.repository}.git</connection>
+  </scm>
 
   <!-- docs/explanation/architecture.md says what each module is for. -->
   <modules>
@@ -71,6 +83,10 @@
     <checkstyle.version>12.3.1</checkstyle.version>
 
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
+    <flatten-maven-plugin.version>1.10.1</flatten-maven-plugin.version>
+    <jdeb.version>1.15</jdeb.version>
+    <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
+    <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
@@ -79,6 +95,7 @@
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+    <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
@@ -94,6 +111,14 @@
     <tests.hideOutput>true</tests.hideOutput>
     <tests.skipQuick>false</tests.skipQuick>
     <excludedGroups>long</excludedGroups>
+
+    <!-- These two are placeholders until the first release. See docs/internals/releases.md. -->
+    <trivet.repository>https://example.org/trivet</trivet.repository>
+    <trivet.email>trivet@example.org</trivet.email>
+    <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
+    <!-- A module that goes to Maven Central sets this to false. integrations/bom and deploy/release list it too. -->
+    <release.skipLibrary>true</release.skipLibrary>
+    <archive.phase>none</archive.phase>
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -391,6 +416,11 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>${maven-deploy-plugin.version}</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>${maven-antrun-plugin.version}</version>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -525,6 +555,102 @@
         <tests.java>-XX:TieredStopAtLevel=4</tests.java>
         <excludedGroups>none</excludedGroups>
       </properties>
+    </profile>
+
+    <!-- Builds everything that gets published into target/release, without tests: ./mvnw -Prelease package -->
+    <profile>
+      <id>release</id>
+      <modules>
+        <module>integrations/bom</module>
+        <module>deploy/release</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <tests.skipQuick>true</tests.skipQuick>
+        <archive.phase>package</archive.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <phase>package</phase>
+                <configuration>
+                  <skipSource>${release.skipLibrary}</skipSource>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>${maven-javadoc-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <skip>${release.skipLibrary}</skip>
+                  <excludePackageNames>*.impl</excludePackageNames>
+                  <doclint>all,-missing</doclint>
+                  <locale>en</locale>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- A published pom stands alone, because its parent is not published. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>${flatten-maven-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>pom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <skip>${release.skipLibrary}</skip>
+                  <flattenMode>ossrh</flattenMode>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
+                  <updatePomFile>false</updatePomFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <!-- Files of earlier builds, such as the jars of another version, must not get into a release. -->
+              <execution>
+                <id>delete-old-files</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${release.directory}"/>
+                    <delete dir="deploy/distribution/target/trivet" removeNotFollowedSymlinks="true"/>
+                    <delete dir="integrations/junit5/target/classes/io/trivet/junit5/server"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Tests on another PostgreSQL: ./mvnw verify -Dpostgres=14 -->

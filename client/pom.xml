@@ -13,6 +13,10 @@
   <name>Trivet client</name>
   <description>The Java client, with locks and leader election</description>
 
+  <properties>
+    <release.skipLibrary>false</release.skipLibrary>
+  </properties>
+
   <dependencies>
     <!-- Netty and jackson-core come only through Vert.x, so an application gets versions that fit together. -->
     <dependency>

@@ -14,6 +14,10 @@
   <name>Trivet test kit</name>
   <description>Real Trivet clusters for the tests of your application</description>
 
+  <properties>
+    <release.skipLibrary>false</release.skipLibrary>
+  </properties>
+
   <dependencies>
     <!-- Brings the PostgreSQL binaries for the user's platform. -->
     <dependency>
@@ -41,6 +45,16 @@
   </dependencies>
 
   <build>
+    <!-- The jar contains the server's libraries. -->
+    <resources>
+      <resource>
+        <directory>../../deploy/distribution/src/main</directory>
+        <includes>
+          <include>THIRD-PARTY</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -14,6 +14,10 @@
   <name>Trivet shared data</name>
   <description>Stores the shared maps, locks and counters of Vert.x in Trivet</description>
 
+  <properties>
+    <release.skipLibrary>false</release.skipLibrary>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>

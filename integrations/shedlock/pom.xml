@@ -14,6 +14,10 @@
   <name>Trivet for ShedLock</name>
   <description>A ShedLock provider that stores its locks in Trivet</description>
 
+  <properties>
+    <release.skipLibrary>false</release.skipLibrary>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>

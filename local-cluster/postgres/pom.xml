@@ -14,6 +14,11 @@
   <name>Trivet embedded PostgreSQL</name>
   <description>PostgreSQL servers from Maven artifacts, for local clusters and for tests</description>
 
+  <properties>
+    <!-- The test kit depends on this module. -->
+    <release.skipLibrary>false</release.skipLibrary>
+  </properties>
+
   <dependencies>
     <!-- The PostgreSQL archives use xz compression, which the JDK cannot read. -->
     <dependency>

@@ -1,8 +1,8 @@
 package io.trivet.local;
 
-import io.trivet.postgres.DirectoryCache;
 import io.trivet.certs.AtomicFiles;
 import io.trivet.local.tools.UserError;
+import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.FileTrees;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

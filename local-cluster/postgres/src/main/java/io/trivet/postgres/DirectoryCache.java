@@ -18,7 +18,8 @@ public record DirectoryCache(Path home) {
 
     /** Root uses the system-wide cache, because the user that runs PostgreSQL cannot enter root's home directory. */
     public static DirectoryCache named(String name) {
-        Path fallback = PostgresOsUser.isRoot() ? Path.of("/var/cache") : userHome().resolve(".cache");
+        Path fallback =
+                PostgresOsUser.isRoot() ? Path.of("/var/cache") : userHome().resolve(".cache");
         return new DirectoryCache(Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(value -> !value.isBlank())
                 .map(Path::of)
