@@ -6,23 +6,30 @@ WORKDIR /build
 COPY . ./
 RUN find . -type f ! -name pom.xml -delete && find . -type d -empty -delete
 
-FROM maven:3.9.16-eclipse-temurin-25-noble AS build
+FROM maven:3.9.16-eclipse-temurin-25-noble AS archive
 WORKDIR /build
+ENV MAVEN_OPTS=-XX:TieredStopAtLevel=1
+# Builds the archive of a release, but without PostgreSQL.
+ENV MAVEN_ARGS="-B -q -pl deploy/distribution -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/ \
+  -P-postgres-for-linux-amd64,-postgres-for-linux-arm64"
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY --from=poms /build/ ./
-RUN mvn -B -q -pl deploy/distribution -am package -Dmaven.test.skip \
- && find . -name target -prune -exec rm -r {} +
+RUN mvn package -Dassembly.skipAssembly && find . -name target -prune -exec rm -r {} +
 COPY . ./
-RUN mvn -B -q -pl deploy/distribution -am package -Dmaven.test.skip
-# Trivet's jars get their own small layer. The image does not need the embedded PostgreSQL.
-RUN mv deploy/distribution/target/trivet installation \
- && rm installation/lib/embedded-postgres*.jar installation/lib/xz-*.jar \
- && mkdir own \
- && mv installation/lib/trivet*.jar own/
+RUN mvn package
 
+# To use a finished archive, replace the stage above: --build-context archive=target/release
+FROM eclipse-temurin:25.0.5_8-jre-noble AS build
+WORKDIR /build
+COPY --from=archive /trivet-*.tar.gz ./
+# Trivet's jars get their own small layer.
+RUN mkdir installation own \
+ && tar -xzf trivet-*.tar.gz -C installation --strip-components 1 \
+      --exclude 'embedded-postgres*.jar' --exclude 'xz-*.jar' --exclude systemd \
+ && mv installation/lib/trivet*.jar own/
 # Make the files readable for every user, regardless of their permissions in the checkout.
-COPY deploy/container/ LICENSE NOTICE container/
-RUN chmod -R a+rX container installation own
+COPY deploy/container/ container/
+RUN chmod -R a+rX container
 
 FROM eclipse-temurin:25.0.5_8-jre-noble
 # The health checks and the preStop hook need curl, which the base image lacks.
