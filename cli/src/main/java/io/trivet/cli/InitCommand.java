@@ -54,12 +54,6 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--add", description = "Adds workers to the cluster in that directory.")
     private boolean add;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this help.")
-    private boolean help;
-
     @Override
     public Integer call() {
         try {
