@@ -10,13 +10,13 @@ FROM maven:3.9.16-eclipse-temurin-25-noble AS archive
 WORKDIR /build
 ENV MAVEN_OPTS=-XX:TieredStopAtLevel=1
 # Builds the archive of a release, but without PostgreSQL.
-ENV MAVEN_ARGS="-B -q -pl deploy/distribution -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/ \
+ENV OPTIONS="-B -q -pl deploy/distribution -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/ \
   -P-postgres-for-linux-amd64,-postgres-for-linux-arm64"
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY --from=poms /build/ ./
-RUN mvn package -Dassembly.skipAssembly && find . -name target -prune -exec rm -r {} +
+RUN mvn $OPTIONS package -Dassembly.skipAssembly && find . -name target -prune -exec rm -r {} +
 COPY . ./
-RUN mvn package
+RUN mvn $OPTIONS package
 
 # To use a finished archive, replace the stage above: --build-context archive=target/release
 FROM eclipse-temurin:25.0.5_8-jre-noble AS build
