@@ -565,7 +565,6 @@
         <module>deploy/release</module>
       </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
         <tests.skipQuick>true</tests.skipQuick>
         <archive.phase>package</archive.phase>
       </properties>
