@@ -51,6 +51,7 @@ public final class TrivetCli {
         commands.put("watch", WatchKeysCommand::new);
         commands.put("lock", LockCommand::new);
         commands.put("status", StatusCommands.Status::new);
+        commands.put("doctor", DoctorCommand::new);
         commands.put("workers", StatusCommands.Workers::new);
         commands.put("drain", WorkerCommands.Drain::new);
         commands.put("undrain", WorkerCommands.Undrain::new);
@@ -135,6 +136,8 @@ public final class TrivetCli {
         root.getCommandSpec().version("trivet " + Objects.requireNonNullElse(version, "(not packaged)"));
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
         return root.addSubcommand("server", ScriptCommand.describedAs("Runs one worker or controller."))
+                .addSubcommand(
+                        "refill", ScriptCommand.describedAs("Empties a stopped worker, so that the others refill it."))
                 .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))
                 .addSubcommand(new InitCommand())
                 .addSubcommand(new UsersCommand())

@@ -11,6 +11,7 @@ import io.trivet.server.AdminCommandHandler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
 import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.StoreContext;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class WorkerServer implements LineageSource {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);
     private static final Set<StoreException.Kind> FATAL =
-            Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.DAMAGED);
+            Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.OUTDATED, StoreException.Kind.DAMAGED);
     /** The number of a worker that is not in a cluster map yet. Such a worker can only vote on the first map. */
     private static final int UNNUMBERED = WorkerSet.CONTROLLER_BIT - 1;
 
@@ -85,6 +86,8 @@ final class WorkerServer implements LineageSource {
                 this::prepareShutdown);
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
+        gateway.doctor().includePostgres(this::postgresFacts);
+        membership.onHeartbeat((node, heartbeat) -> gateway.doctor().warnIfServerIsShared(node));
         WorkerMetrics.registerStoreUp(gateway.metrics(), () -> workerState);
         settings.postgresDisk().ifPresent(directory -> DiskMetrics.start(vertx, gateway.metrics(), directory));
     }
@@ -109,11 +112,7 @@ final class WorkerServer implements LineageSource {
 
     private void openDatabase() {
         if (!stopped) {
-            WorkerDatabase.open(
-                            storeContext(scheduler),
-                            settings.lanes(),
-                            settings.identityToReset(),
-                            exit::databaseTakenOver)
+            WorkerDatabase.open(storeContext(scheduler), settings.lanes(), exit::storeFailed)
                     .onSuccess(this::onDatabaseOpened)
                     .onFailure(this::onOpenFailed);
         }
@@ -266,6 +265,12 @@ final class WorkerServer implements LineageSource {
             exit.databaseTakenOver("another process is serving from the database or from a copy");
         }
         state.recordLineage(lineage);
+    }
+
+    private Future<Postgres> postgresFacts() {
+        return database.map(WorkerDatabase::facts)
+                .orElseGet(
+                        () -> Future.failedFuture(lastOpenError.isEmpty() ? "the worker is starting" : lastOpenError));
     }
 
     private Optional<String> storeProblem() {

@@ -14,7 +14,8 @@ final class PostgresConnections {
     private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
     static final Map<String, String> SESSION_SETTINGS = Map.ofEntries(
-            Map.entry("search_path", "public"),
+            // POSTGRES_SCHEMA replaces this default.
+            Map.entry("search_path", StoreSettings.Database.DEFAULT.schema()),
             Map.entry("client_min_messages", "error"),
             // Fencing relies on row locks, not on snapshots.
             Map.entry("default_transaction_isolation", "read committed"),
@@ -39,21 +40,25 @@ final class PostgresConnections {
     private PostgresConnections() {}
 
     /**
-     * @param label the session's {@code application_name}, by which {@link OldSessionTerminator} finds it
+     * @param label starts the session's {@code application_name}, by which {@link OldSessionTerminator} finds it
      * @param pipelined the maximum number of statements in flight
      */
     static Future<PgConnection> open(StoreContext context, String label, int pipelined) {
         PgConnectOptions server = context.server().get();
         Map<String, String> session = new HashMap<>(server.getProperties());
         session.putAll(SESSION_SETTINGS);
-        session.put("application_name", label);
+        String schema = context.settings().database().schema();
+        session.put("search_path", schema);
+        session.put("application_name", label + OldSessionTerminator.BEFORE_SCHEMA + schema);
         PgConnectOptions options = new PgConnectOptions(server)
                 .setProperties(session)
                 .setCachePreparedStatements(false)
                 // One extra slot, so that closing does not wait for responses that may never arrive.
                 .setPipeliningLimit(pipelined + 1);
         PostgresLoginAttempt attempt = new PostgresLoginAttempt(options);
-        Future<PgConnection> opening = attempt.connect(context.vertx()).compose(PostgresConnections::disableTimeouts);
+        Future<PgConnection> opening = attempt.connect(context.vertx())
+                .recover(PoolerCheck::explainRefusal)
+                .compose(PostgresConnections::prepareSession);
         long limit = context.settings().connectTimeoutMillis();
         return opening.timeout(limit, TimeUnit.MILLISECONDS)
                 // Close a connection that opens after the timeout.
@@ -63,8 +68,11 @@ final class PostgresConnections {
                         Future.failedFuture(StoreException.unreachable(server, cause, attempt.explain(cause))));
     }
 
-    private static Future<PgConnection> disableTimeouts(PgConnection connection) {
-        return connection.query(NO_TIMEOUTS).execute().map(connection).onFailure(cause -> close(connection));
+    private static Future<PgConnection> prepareSession(PgConnection connection) {
+        return PoolerCheck.requireDirect(connection)
+                .compose(direct -> connection.query(NO_TIMEOUTS).execute())
+                .map(connection)
+                .onFailure(cause -> close(connection));
     }
 
     /** An error outside a statement closes the connection, and the close handler reports that. */

@@ -6,9 +6,12 @@ import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks that a PostgreSQL server has a supported version, commits durably and has free disk space. */
 final class PostgresServerCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresServerCheck.class);
     private static final int OLDEST = 14;
     private static final int NEWEST_TESTED = 18;
     private static final int PER_MAJOR = 10_000;
@@ -42,15 +45,15 @@ final class PostgresServerCheck {
      *
      * @return the unsafe settings that were tolerated
      */
-    static Future<List<String>> requireDurability(PgConnection connection, boolean allowDataLoss) {
+    static Future<List<String>> requireDurability(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(READ_SETTINGS)
                 .execute()
                 .recover(StoreException::failedFuture)
-                .map(found -> evaluate(found.iterator().next(), allowDataLoss));
+                .map(found -> evaluate(found.iterator().next(), database));
     }
 
-    private static List<String> evaluate(Row settings, boolean allowDataLoss) {
+    private static List<String> evaluate(Row settings, StoreSettings.Database database) {
         int major = settings.getInteger("version") / PER_MAJOR;
         if (major < OLDEST) {
             throw new StoreException(
@@ -58,10 +61,16 @@ final class PostgresServerCheck {
                     "PostgreSQL " + major + " is too old. Use version " + OLDEST + " to " + NEWEST_TESTED);
         }
         if (settings.getBoolean("standby")) {
-            throw new StoreException(Kind.STATEMENT_FAILED, "the PostgreSQL server is a read-only standby");
+            throw new StoreException(
+                    Kind.STATEMENT_FAILED,
+                    "the PostgreSQL server is a read-only standby. Promote it, or set POSTGRES_HOST to the primary");
         }
         List<String> unsafeSettings = unsafeSettings(settings);
-        if (!unsafeSettings.isEmpty() && !allowDataLoss) {
+        String level = settings.getString("synchronous_commit");
+        if (database.losslessFailover() && List.of("local", "remote_write").contains(level)) {
+            unsafeSettings.add("synchronous_commit is " + level + ", but POSTGRES_LOSSLESS_FAILOVER needs 'on'");
+        }
+        if (!unsafeSettings.isEmpty() && !database.allowDataLoss()) {
             throw new StoreException(
                     Kind.UNSUPPORTED,
                     "PostgreSQL can lose committed data: " + String.join(", ", unsafeSettings)
@@ -71,7 +80,11 @@ final class PostgresServerCheck {
         return unsafeSettings;
     }
 
-    private static List<String> unsafeSettings(Row settings) {
+    static boolean isTested(Row settings) {
+        return settings.getInteger("version") / PER_MAJOR <= NEWEST_TESTED;
+    }
+
+    static List<String> unsafeSettings(Row settings) {
         List<String> unsafeSettings = new ArrayList<>();
         for (String setting : List.of("fsync", "full_page_writes", "synchronous_commit")) {
             if (settings.getString(setting).equals("off")) {
@@ -82,6 +95,16 @@ final class PostgresServerCheck {
             unsafeSettings.add("zero_damaged_pages is on");
         }
         return unsafeSettings;
+    }
+
+    static Future<Void> warnWithoutChecksums(PgConnection connection) {
+        return connection.query("show data_checksums").execute().map(found -> {
+            if (found.iterator().next().getString(0).equals("off")) {
+                LOG.warn("PostgreSQL's data checksums are off, so damage on the disk goes unnoticed."
+                        + " Stop PostgreSQL and run \"pg_checksums --enable\", one server at a time.");
+            }
+            return null;
+        });
     }
 
     /** On a full disk, a lane would connect, take leaderships and lose them again in an endless loop. */

@@ -2,6 +2,7 @@ package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.transport.message.NodeFacts.Postgres;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.security.SecureRandom;
@@ -19,12 +20,13 @@ import org.slf4j.LoggerFactory;
 public final class WorkerDatabase {
     public interface Listener {
         /** The worker must exit: another process has started on this database, or the database was replaced. */
-        void onOwnershipLost(String reason);
+        void onOwnershipLost(StoreException reason);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerDatabase.class);
     private static final long RELOCK_MILLIS = 1_000;
     private static final long SIZE_TIMEOUT_SECONDS = 5;
+    private static final long FACTS_TIMEOUT_SECONDS = 1;
     private static final long START_TIMEOUT_SECONDS = 60;
     private static final String SIZE = """
             select case when reltuples < 10000
@@ -37,6 +39,7 @@ public final class WorkerDatabase {
     private final Listener listener;
     private final StartState startState;
     private Optional<PgConnection> lockConnection;
+    private Future<Postgres> lastFacts = Future.succeededFuture();
     private boolean closed;
 
     private WorkerDatabase(
@@ -51,29 +54,28 @@ public final class WorkerDatabase {
     /**
      * Terminates the sessions of earlier processes, checks the schema and runs the {@link WorkerStartupTransaction}.
      * On failure, the {@link StoreException.Kind} tells whether to retry.
-     *
-     * @param identityToReset if the database has this identity, it is erased and gets a new identity
      */
-    public static Future<WorkerDatabase> open(
-            StoreContext context, int lanes, Optional<UUID> identityToReset, Listener listener) {
+    public static Future<WorkerDatabase> open(StoreContext context, int lanes, Listener listener) {
         return PostgresConnections.open(context, OldSessionTerminator.LOCK_LABEL, 1)
-                .compose(connection -> start(context, connection, lanes, identityToReset)
+                .compose(connection -> start(context, connection, lanes)
                         .map(startState -> new WorkerDatabase(context, listener, startState, connection))
                         .onFailure(cause -> PostgresConnections.close(connection)));
     }
 
-    private static Future<StartState> start(
-            StoreContext context, PgConnection connection, int lanes, Optional<UUID> identityToReset) {
+    private static Future<StartState> start(StoreContext context, PgConnection connection, int lanes) {
         WorkerStartupTransaction startup = new WorkerStartupTransaction(connection, lanes);
-        return PostgresServerCheck.requireDurability(
-                        connection, context.settings().allowDataLoss())
+        StoreSettings.Database settings = context.settings().database();
+        return PostgresServerCheck.requireDurability(connection, settings)
                 .onSuccess(WorkerDatabase::warn)
-                .compose(checked -> OldSessionTerminator.seizeLock(connection))
+                .compose(checked -> PostgresServerCheck.warnWithoutChecksums(connection))
+                .compose(checked -> DatabaseSchema.createSchemaIfMissing(connection, settings.schema()))
+                .compose(created -> OldSessionTerminator.seizeLock(connection))
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
-                .compose(ended -> DatabaseSchema.createOrCheck(connection))
+                .compose(ended -> DatabaseSchema.createOrCheck(connection, settings.schema()))
+                .compose(installed -> FailoverCheck.require(connection, settings))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .compose(installed -> startup.execute(nonce(), identityToReset)
+                .compose(checked -> startup.execute(nonce())
                         .compose(state -> startup.recoverLogs().map(state))
                         .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 .recover(StoreException::failedFuture);
@@ -107,6 +109,17 @@ public final class WorkerDatabase {
                 .map(found -> found.iterator().next())
                 .map(row -> new Size(row.getLong("rows"), row.getLong("bytes")))
                 .recover(StoreException::failedFuture);
+    }
+
+    /** Fails at once while an earlier query hangs, so that queries cannot pile up. */
+    public Future<Postgres> facts() {
+        if (!lastFacts.isComplete()) {
+            return Future.failedFuture(StoreException.timedOut(FACTS_TIMEOUT_SECONDS));
+        }
+        lastFacts = lockConnection
+                .map(PostgresFactsQuery::read)
+                .orElseGet(() -> Future.failedFuture(StoreException.closed()));
+        return lastFacts.timeout(FACTS_TIMEOUT_SECONDS, TimeUnit.SECONDS).recover(StoreException::failedFuture);
     }
 
     public Future<Void> close() {
@@ -147,10 +160,10 @@ public final class WorkerDatabase {
     }
 
     private void onRelockFailed(StoreException cause) {
-        if (cause.kind() != StoreException.Kind.NOT_OURS) {
+        if (cause.kind() != StoreException.Kind.NOT_OURS && cause.kind() != StoreException.Kind.OUTDATED) {
             scheduleRelock();
         } else if (!closed) {
-            listener.onOwnershipLost(cause.getMessage());
+            listener.onOwnershipLost(cause);
         }
     }
 
