@@ -29,6 +29,7 @@ public final class BackupJob {
     private final String prefix;
     private final ProgressListener progress;
     private volatile PendingFile pending;
+    private boolean committing;
 
     public BackupJob(Vertx vertx, TrivetClient client, String prefix, ProgressListener progress) {
         this.vertx = vertx;
@@ -48,7 +49,10 @@ public final class BackupJob {
         try {
             stored = save(target, temporaryDirectory);
         } catch (BackupException failure) {
-            throw failure.followedBy("No backup was saved, and earlier backups are unchanged.");
+            throw failure.followedBy(
+                    committing
+                            ? "The backup may have been saved all the same. Check it with 'trivet backup verify'."
+                            : "No backup was saved, and earlier backups are unchanged.");
         }
         if (prefix.isEmpty()) {
             report();
@@ -118,6 +122,7 @@ public final class BackupJob {
                     },
                     done -> progress.update("Writing", done, spool.partitionCount(), "partitions"));
             BackupContents contents = writer.finish();
+            committing = true;
             return new StoredBackup(file.toString(), out.commit(), contents);
         } catch (IOException failure) {
             throw BackupException.ofStorage("Cannot write " + file, failure);

@@ -1,5 +1,7 @@
 package io.trivet.cli;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import io.trivet.backup.BackupJob;
 import io.trivet.backup.StoredBackup;
 import io.trivet.backup.storage.BackupLocation;
@@ -25,6 +27,8 @@ import picocli.CommandLine.Option;
             "  trivet backup --to shop.backup --prefix shop/"
         })
 final class BackupCommand extends ClientCommand {
+    private static final long ABORT_SECONDS = 10;
+
     // Picocli would demand a required option also for the subcommands.
     @Option(
             names = "--to",
@@ -65,7 +69,7 @@ final class BackupCommand extends ClientCommand {
                 : target.folder().directory().orElseGet(BackupCommand::systemTemporaryDirectory);
         StoredBackup stored = BackupOutput.run(streams, progress -> {
             BackupJob job = new BackupJob(vertx, client, prefix, progress);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> abort(job)));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> abortBriefly(job)));
             return job.run(target, temporary, keep == null ? 0 : keep);
         });
         BackupOutput.describe(stored, shared.json(), streams);
@@ -75,6 +79,13 @@ final class BackupCommand extends ClientCommand {
     private static Path systemTemporaryDirectory() {
         String variable = System.getenv().getOrDefault("TMPDIR", "");
         return Path.of(variable.isEmpty() ? System.getProperty("java.io.tmpdir") : variable);
+    }
+
+    /** A silent S3 server must not keep the command from ending. Java does not wait for the inner thread. */
+    private void abortBriefly(BackupJob job) {
+        CompletableFuture.runAsync(() -> abort(job))
+                .completeOnTimeout(null, ABORT_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private void abort(BackupJob job) {

@@ -30,6 +30,7 @@ final class HostSettings {
     static JsonObject worker(int number, String host, List<String> seedNodes) {
         return node("w" + number, host, WORKER, seedNodes)
                 .put("POSTGRES_PORT", POSTGRES_PORT)
+                .put("POSTGRES_DISK", "/var/lib/postgresql")
                 .put("POSTGRES_PASSWORD_FILE", DIRECTORY + "/" + ClusterFiles.PASSWORD);
     }
 

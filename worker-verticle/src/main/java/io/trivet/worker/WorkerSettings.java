@@ -11,7 +11,6 @@ import io.trivet.settings.SettingType;
 import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +66,7 @@ record WorkerSettings(
                     + " `zero_damaged_pages` on. Such a server can lose confirmed writes. Use it only for tests.");
     private static final Setting<Optional<Path>> POSTGRES_DISK = Setting.optional(
             "POSTGRES_DISK",
-            SettingType.PATH.where(Files::isDirectory, "an existing directory"),
+            SettingType.PATH,
             "A directory on the disk that holds PostgreSQL's data, such as `/var/lib/postgresql`. If set, the worker's"
                     + " metrics show how full that disk is. The worker does not read the directory.");
     private static final Setting<Integer> STORAGE_THREADS = Setting.of(

@@ -74,12 +74,14 @@ public record BackupLocation(BackupFolder folder, String name) {
     /**
      * Keeps this file and the newest other backups of the prefix, and returns the paths of the deleted backups.
      *
-     * @param keep includes this file, which stays even if a wrong clock has made it look old
+     * @param keep includes this file. It stays, and so do all newer ones, even if a wrong clock has made it look old.
      */
     public List<String> deleteOlderBackups(String prefix, int keep) throws IOException {
         List<String> older = backups(Pattern.quote(ending(prefix)))
                 .filter(other -> !other.equals(name))
                 .skip(keep - 1)
+                // Otherwise two backups that finish together could delete each other.
+                .filter(other -> other.compareTo(name) < 0)
                 .toList();
         for (String other : older) {
             folder.delete(other);

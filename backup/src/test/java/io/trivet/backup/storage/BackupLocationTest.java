@@ -30,14 +30,14 @@ class BackupLocationTest {
     }
 
     @Test
-    void deletesOnlyOlderBackupsOfTheSamePrefixAndNeverTheNewOne() throws IOException {
+    void deletesOnlyOlderBackupsOfTheSamePrefix() throws IOException {
         Files.createFile(directory.resolve("trivet-19700101T000000Z.backup.copy"));
         backup(1, "");
         backup(2, "a-");
-        BackupLocation withWrongClock = backup(3, "a/");
-        BackupLocation older = backup(4, "a/");
+        BackupLocation older = backup(3, "a/");
+        BackupLocation overtaken = backup(4, "a/");
         backup(5, "a/");
-        assertEquals(List.of(older.toString()), withWrongClock.deleteOlderBackups("a/", 2));
+        assertEquals(List.of(older.toString()), overtaken.deleteOlderBackups("a/", 1));
         assertEquals(5, folder().folder().list().size());
     }
 

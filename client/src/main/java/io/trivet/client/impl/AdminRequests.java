@@ -14,6 +14,7 @@ import java.util.List;
 /** Implements {@link TrivetAdmin}. */
 final class AdminRequests implements TrivetAdmin {
     private final CallDispatcher dispatcher;
+    private List<RemoteNode> lastBackupNode = List.of();
 
     AdminRequests(CallDispatcher dispatcher) {
         this.dispatcher = dispatcher;
@@ -87,8 +88,14 @@ final class AdminRequests implements TrivetAdmin {
                 "admin",
                 uri.length(),
                 true,
-                () -> new BackupConnection(dispatcher).open(uri),
+                () -> new BackupConnection(dispatcher, nextBackupNode()).open(uri),
                 problem -> Future.failedFuture(problem.toNotDone()));
+    }
+
+    /** A node that is cut off still answers, so a further attempt would otherwise return to it. */
+    private RemoteNode nextBackupNode() {
+        lastBackupNode = List.of(dispatcher.nodes().choose(null, lastBackupNode));
+        return lastBackupNode.get(0);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import java.io.IOException;
-import java.util.List;
 
 /** Implements {@link BackupDownload}. Its state belongs to the client's event loop. */
 final class BackupConnection implements BackupDownload {
@@ -25,9 +24,9 @@ final class BackupConnection implements BackupDownload {
     private boolean ended;
     private Problem failure;
 
-    BackupConnection(CallDispatcher client) {
+    BackupConnection(CallDispatcher client, RemoteNode node) {
         this.client = client;
-        node = client.nodes().choose(null, List.of());
+        this.node = node;
     }
 
     Future<BackupDownload> open(String uri) {
