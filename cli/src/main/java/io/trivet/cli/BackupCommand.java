@@ -1,12 +1,12 @@
 package io.trivet.cli;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 import io.trivet.backup.BackupJob;
 import io.trivet.backup.StoredBackup;
 import io.trivet.backup.storage.BackupLocation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -197,6 +197,8 @@ class ClusterEndpointsTest {
     void registersLoadMetrics() {
         assertEquals(
                 Set.of(
+                        "backups.running",
+                        "backup.last.success.timestamp.seconds",
                         "http.requests.active",
                         "http.requests.limit",
                         "http.content.active.bytes",

@@ -41,8 +41,7 @@ final class BackupMutants {
                     RARE,
                     in("LaneBackups").remove("&& known.startedBy() == request.startedBy()")),
             Mutant.of(
-                    "a write ignores the fencing floor",
-                    in("WriteBatchApplier").remove(".atLeast(fencingFloor)")),
+                    "a write ignores the fencing floor", in("WriteBatchApplier").remove(".atLeast(fencingFloor)")),
             Mutant.of(
                     "the fencing floor is raised during a ballot renewal",
                     in("Leader").remove("&& quiescence.runningTasks > 0")),
