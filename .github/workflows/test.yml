@@ -25,7 +25,8 @@ jobs:
             25
             17
           cache: maven
-      # .ci/run installs the programs that its tests need with micromamba.
+      # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
+      - run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

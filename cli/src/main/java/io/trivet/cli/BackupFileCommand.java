@@ -35,12 +35,6 @@ abstract class BackupFileCommand {
             description = "text (default) or json.")
     private SharedOptions.Format format;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Shows this help.")
-    private boolean help;
-
     @ParentCommand
     private ClientCommand parent;
 

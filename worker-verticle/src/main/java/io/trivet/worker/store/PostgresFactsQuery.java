@@ -57,20 +57,20 @@ final class PostgresFactsQuery {
 
     private PostgresFactsQuery() {}
 
-    static Future<Postgres> read(PgConnection connection) {
+    static Future<Postgres> read(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(SQL)
                 .execute()
-                .map(found -> read(found.iterator().next()));
+                .map(found -> read(found.iterator().next(), database));
     }
 
-    private static Postgres read(Row row) {
+    private static Postgres read(Row row, StoreSettings.Database database) {
         return new Postgres(
                 row.getString("server_id"),
                 row.getString("release"),
                 PostgresServerCheck.isTested(row),
                 new Settings(
-                        PostgresServerCheck.unsafeSettings(row),
+                        PostgresServerCheck.unsafeSettings(row, database),
                         row.getBoolean("checksums"),
                         row.getBoolean("autovacuum"),
                         row.getInteger("max_connections")),

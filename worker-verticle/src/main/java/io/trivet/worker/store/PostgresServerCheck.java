@@ -65,11 +65,7 @@ final class PostgresServerCheck {
                     Kind.STATEMENT_FAILED,
                     "the PostgreSQL server is a read-only standby. Promote it, or set POSTGRES_HOST to the primary");
         }
-        List<String> unsafeSettings = unsafeSettings(settings);
-        String level = settings.getString("synchronous_commit");
-        if (database.losslessFailover() && List.of("local", "remote_write").contains(level)) {
-            unsafeSettings.add("synchronous_commit is " + level + ", but POSTGRES_LOSSLESS_FAILOVER needs 'on'");
-        }
+        List<String> unsafeSettings = unsafeSettings(settings, database);
         if (!unsafeSettings.isEmpty() && !database.allowDataLoss()) {
             throw new StoreException(
                     Kind.UNSUPPORTED,
@@ -84,7 +80,7 @@ final class PostgresServerCheck {
         return settings.getInteger("version") / PER_MAJOR <= NEWEST_TESTED;
     }
 
-    static List<String> unsafeSettings(Row settings) {
+    static List<String> unsafeSettings(Row settings, StoreSettings.Database database) {
         List<String> unsafeSettings = new ArrayList<>();
         for (String setting : List.of("fsync", "full_page_writes", "synchronous_commit")) {
             if (settings.getString(setting).equals("off")) {
@@ -93,6 +89,10 @@ final class PostgresServerCheck {
         }
         if (settings.getString("zero_damaged_pages").equals("on")) {
             unsafeSettings.add("zero_damaged_pages is on");
+        }
+        String level = settings.getString("synchronous_commit");
+        if (database.losslessFailover() && List.of("local", "remote_write").contains(level)) {
+            unsafeSettings.add("synchronous_commit is " + level + ", but POSTGRES_LOSSLESS_FAILOVER needs 'on'");
         }
         return unsafeSettings;
     }
