@@ -6,7 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** A failure whose message is written for the user of the command. */
-final class CertsException extends RuntimeException {
+public final class CertsException extends RuntimeException {
     CertsException(String message) {
         super(message);
     }

@@ -1,7 +1,10 @@
 package io.trivet.certs;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,53 +29,79 @@ final class PemStorage {
 
     /** Returns at least one certificate. */
     static List<X509Certificate> readCertificates(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        return parseCertificates(read(file), file.toString());
+    }
+
+    /** @param source names the text in error messages */
+    static List<X509Certificate> parseCertificates(String text, String source) {
+        try {
+            InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
             List<X509Certificate> certificates =
                     CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
                             .map(X509Certificate.class::cast)
                             .toList();
             if (certificates.isEmpty()) {
-                throw new CertsException(file + " is empty.");
+                throw new CertsException(source + " is empty.");
             }
             return certificates;
         } catch (CertificateException e) {
-            throw new CertsException(file + " is not a certificate in PEM format.", e);
-        } catch (IOException e) {
-            throw CertsException.cannot("read", file, e);
+            throw new CertsException(source + " is not a certificate in PEM format.", e);
         }
     }
 
     static PrivateKey readKey(Path file) {
-        try (PEMParser parser = new PEMParser(Files.newBufferedReader(file))) {
+        return parseKey(read(file), file.toString());
+    }
+
+    static PrivateKey parseKey(String text, String source) {
+        try (PEMParser parser = new PEMParser(new StringReader(text))) {
             if (parser.readObject() instanceof PrivateKeyInfo key) {
                 return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
             }
             throw new InvalidKeySpecException();
-        } catch (GeneralSecurityException | DecoderException e) {
-            throw new CertsException(file + " is not an unencrypted ECDSA key in PKCS #8 format.", e);
+        } catch (GeneralSecurityException | DecoderException | IOException e) {
+            throw new CertsException(source + " is not an unencrypted ECDSA key in PKCS #8 format.", e);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw CertsException.cannot("read", file, e);
         }
     }
 
     static void writeCertificates(Path file, List<X509Certificate> certificates) {
+        write(file, format(certificates), "rw-r--r--");
+    }
+
+    static void writeKey(Path file, PrivateKey key) {
+        write(file, format(key), "rw-------");
+    }
+
+    private static void write(Path file, String text, String permissions) {
+        try {
+            AtomicFiles.replace(file, text, permissions);
+        } catch (IOException e) {
+            throw CertsException.cannot("write", file, e);
+        }
+    }
+
+    static String format(List<X509Certificate> certificates) {
         try {
             StringBuilder text = new StringBuilder();
             for (X509Certificate certificate : certificates) {
                 text.append(pem("CERTIFICATE", certificate.getEncoded()));
             }
-            AtomicFiles.replace(file, text.toString(), "rw-r--r--");
-        } catch (IOException | CertificateException e) {
-            throw CertsException.cannot("write", file, e);
+            return text.toString();
+        } catch (CertificateException e) {
+            throw new CertsException("A certificate cannot be encoded.", e);
         }
     }
 
-    static void writeKey(Path file, PrivateKey key) {
-        try {
-            AtomicFiles.replace(file, pem("PRIVATE KEY", key.getEncoded()), "rw-------");
-        } catch (IOException e) {
-            throw CertsException.cannot("write", file, e);
-        }
+    static String format(PrivateKey key) {
+        return pem("PRIVATE KEY", key.getEncoded());
     }
 
     private static String pem(String label, byte[] content) {
