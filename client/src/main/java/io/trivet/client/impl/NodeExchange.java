@@ -52,6 +52,8 @@ final class NodeExchange {
     }
 
     private void write(HttpClientRequest request) {
+        // The response fails too. Without this handler, Vert.x would also log the failure as an error.
+        request.exceptionHandler(reportedByResponse -> {});
         if (!result.future().isComplete()) {
             sent = true;
             (body == null ? request.send() : request.send(body)).onComplete(this::read, this::abort);
