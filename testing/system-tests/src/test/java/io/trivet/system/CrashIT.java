@@ -2,6 +2,7 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.system.attack.FuzzRequests;
 import io.trivet.system.attack.HttpFuzzer;
 import io.trivet.system.load.SteadyLoad;
@@ -37,7 +38,9 @@ class CrashIT {
             fixture.bulkKeys().assertOnlyStatuses("201");
             fixture.log("Read back through other nodes: %s.", fixture.bulkKeys().read());
             fixture.bulkKeys().assertOnlyStatuses("200");
-            fixture.flood();
+            if (TestRun.LONG) {
+                fixture.flood();
+            }
             fixture.load().start();
             fixture.load().awaitEveryKeyServed();
             withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");

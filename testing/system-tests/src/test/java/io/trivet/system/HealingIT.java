@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.StallMonitor;
 import io.trivet.system.chaos.DrainFaults;
 import io.trivet.system.check.ClientSeconds;
@@ -80,8 +81,11 @@ class HealingIT {
             load.awaitEveryKeyServed();
             loseWorker();
             replaceWorker();
-            growByTwo();
-            shrinkByTwo();
+            // In the short form, kubernetes-test and AddRemoveWorkersIT add and remove workers.
+            if (TestRun.LONG) {
+                growByTwo();
+                shrinkByTwo();
+            }
             load.awaitEveryKeyServed();
             ClientSeconds.Summary seconds = load.seconds().summarize(startNanos, System.nanoTime());
             fixture.log("Total: %s.", seconds);
