@@ -37,6 +37,7 @@
     <module>client</module>
     <module>backup</module>
     <module>cli</module>
+    <module>operator</module>
     <module>local-cluster/launcher</module>
     <module>deploy/distribution</module>
     <module>integrations/junit5</module>
@@ -60,7 +61,8 @@
     <jackson.version>2.23.1</jackson.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <!-- This version uses Jackson 2, like Vert.x. Version 8.0 needs Jackson 3. -->
-    <fabric8.version>7.7.0</fabric8.version>
+    <fabric8.version>7.9.0</fabric8.version>
+    <operator-sdk.version>5.3.2</operator-sdk.version>
     <jetcd.version>0.8.7</jetcd.version>
     <playwright.version>1.64.0</playwright.version>
     <logback.version>1.6.10</logback.version>
@@ -246,33 +248,22 @@
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-apps</artifactId>
+        <artifactId>kubernetes-client-bom</artifactId>
         <version>${fabric8.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-networking</artifactId>
-        <version>${fabric8.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-rbac</artifactId>
-        <version>${fabric8.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-policy</artifactId>
-        <version>${fabric8.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-model-autoscaling</artifactId>
-        <version>${fabric8.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>openshift-model-monitoring</artifactId>
-        <version>${fabric8.version}</version>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>operator-framework-core</artifactId>
+        <version>${operator-sdk.version}</version>
+        <exclusions>
+          <!-- This HTTP client needs Vert.x 4. -->
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

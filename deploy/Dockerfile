@@ -1,4 +1,4 @@
-# The image for every Trivet node. deploy/container/run lists its commands. Build it from the repository root:
+# The image for nodes and the operator. deploy/container/run lists its commands. Build it from the repository root:
 #   docker build -t trivet -f deploy/Dockerfile .
 
 FROM maven:3.9.16-eclipse-temurin-25-noble AS poms
@@ -9,8 +9,8 @@ RUN find . -type f ! -name pom.xml -delete && find . -type d -empty -delete
 FROM maven:3.9.16-eclipse-temurin-25-noble AS archive
 WORKDIR /build
 ENV MAVEN_OPTS=-XX:TieredStopAtLevel=1
-# Builds the archive of a release, but without PostgreSQL.
-ENV OPTIONS="-B -q -pl deploy/distribution -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/ \
+# Builds the archive of a release, but without PostgreSQL, and the operator's jars.
+ENV OPTIONS="-B -q -pl deploy/distribution,operator -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/ \
   -P-postgres-for-linux-amd64,-postgres-for-linux-arm64"
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY --from=poms /build/ ./
@@ -22,11 +22,14 @@ RUN mvn $OPTIONS package
 FROM eclipse-temurin:25.0.5_8-jre-noble AS build
 WORKDIR /build
 COPY --from=archive /trivet-*.tar.gz ./
+COPY --from=archive /operator/ operator/
 # Trivet's jars get their own small layer.
-RUN mkdir installation own \
+RUN mkdir -p installation own/lib own/operator \
  && tar -xzf trivet-*.tar.gz -C installation --strip-components 1 \
       --exclude 'embedded-postgres*.jar' --exclude 'xz-*.jar' --exclude systemd \
- && mv installation/lib/trivet*.jar own/
+ && for jar in installation/lib/*; do rm -f "operator/${jar##*/}"; done \
+ && chmod -R a+rX operator && mv operator installation/ \
+ && mv installation/lib/trivet*.jar own/lib/ && mv installation/operator/trivet*.jar own/operator/
 # Make the files readable for every user, regardless of their permissions in the checkout.
 COPY deploy/container/ container/
 RUN chmod -R a+rX container
@@ -40,7 +43,7 @@ RUN apt-get update -qq \
 RUN install -d -o 10001 -g 10001 /secrets /secrets/certs /secrets/certs/node /secrets/postgres /secrets/users
 WORKDIR /trivet
 COPY --from=build /build/installation/ ./
-COPY --from=build /build/own/ lib/
+COPY --from=build /build/own/ ./
 COPY --from=build /build/container/ ./
 ENV PATH=/trivet/bin:$PATH
 # The user needs no name or home directory. A node writes only to /tmp.

@@ -14,10 +14,11 @@ class VersionTest {
     @CsvSource(delimiter = '|', textBlock = """
             CHANGELOG.md                                               | \\A# Changelog\\s+## (\\S+)
             common/http-api/src/main/resources/io/trivet/http/openapi.yaml | ^ +version: (\\d+\\.\\S+)
-            deploy/k8s/base/kustomization.yaml                         | newTag: (\\S+)
-            deploy/k8s/overlays/production/kustomization.yaml          | newTag: (\\S+)
-            deploy/k8s/overlays/production-outside/kustomization.yaml  | newTag: (\\S+)
-            docs/how-to/kubernetes.md                                  | -t trivet:(\\S+)
+            deploy/helm/Chart.yaml                                     | ^(?:appV)?v?ersion: (\\S+)
+            deploy/k8s/examples/minikube.yaml                          | trivet:(\\S+)
+            deploy/k8s/examples/production.yaml                        | trivet:(\\S+)
+            deploy/k8s/operator.yaml                                   | "trivet:(\\S+)"
+            docs/how-to/kubernetes.md                                  | trivet:(\\d\\S+)
             docs/how-to/test-your-application.md                       | trivet-.*\\s+<version>(.+)</version>
             docs/how-to/use-with-frameworks.md                         | the version `(.+?)`
             docs/java-tutorial.md                                      | trivet-.*\\s+<version>(.+)</version>

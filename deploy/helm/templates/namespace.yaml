@@ -1,0 +1,7 @@
+{{- if .Values.includeNamespace }}
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: {{ .Release.Namespace }}
+  labels: {pod-security.kubernetes.io/enforce: restricted}
+{{- end }}

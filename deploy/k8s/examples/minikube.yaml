@@ -1,0 +1,10 @@
+# A cluster for one machine. docs/how-to/kubernetes.md says how to use it.
+apiVersion: trivet.io/v1alpha1
+kind: TrivetCluster
+metadata: {name: demo}
+spec:
+  image: trivet:1.0.0-SNAPSHOT
+  workers: {count: 4, spread: Preferred}
+  controllers: {count: 1}
+  # Short enough for a demonstration, but longer than the restart of a pod, which should move no replicas.
+  settings: {REPLACE_AFTER: 45s}

@@ -1,0 +1,16 @@
+# A cluster for four machines or more. "kubectl explain trivet.spec" describes all fields.
+apiVersion: trivet.io/v1alpha1
+kind: TrivetCluster
+metadata: {name: shop}
+spec:
+  image: registry.example.com/trivet:1.0.0-SNAPSHOT
+  workers:
+    count: 4
+    resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 1Gi}}
+  postgres:
+    sidecar:
+      # Also set storageClassName, unless the default class has durable disks that honor fsync.
+      storage: 50Gi
+      settings: {shared_buffers: 512MB, max_wal_size: 4GB}
+      resources: {requests: {cpu: "1", memory: 2Gi}, limits: {memory: 2Gi}}
+  backup: {to: "s3://backups/shop/", secret: s3, schedule: "0 3 * * *", keep: 14}

@@ -1,0 +1,122 @@
+package io.trivet.operator;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.trivet.client.KeyPage;
+import io.trivet.client.ListOptions;
+import io.trivet.client.TrivetException;
+import io.trivet.operator.manifest.ClusterManifests;
+import io.trivet.operator.manifest.DesiredCluster;
+import io.trivet.operator.plan.ObservedCluster;
+import io.trivet.operator.plan.Step;
+import io.trivet.operator.plan.StepPlanner;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One run updates a cluster's objects, observes the cluster, takes at most one step, and writes the status. */
+final class ClusterReconciler implements Reconciler<ClusterResource> {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterReconciler.class);
+
+    /** The operator polls, because Kubernetes sends no event when a drain ends or a partition loses a replica. */
+    private static final Duration WHILE_WORKING = Duration.ofSeconds(2);
+
+    static final Duration WHILE_IDLE = Duration.ofSeconds(10);
+
+    private final Vertx vertx;
+    private final Map<String, ClusterObjects.Applied> recent = new ConcurrentHashMap<>();
+
+    ClusterReconciler(Vertx vertx) {
+        this.vertx = vertx;
+    }
+
+    @Override
+    public UpdateControl<ClusterResource> reconcile(ClusterResource resource, Context<ClusterResource> context) {
+        DesiredCluster cluster = resource.desired();
+        ClusterObjects objects = new ClusterObjects(context.getClient(), resource, recent);
+        List<String> problems = new ArrayList<>();
+        if (!cluster.isPaused()) {
+            updateObjects(cluster, objects, problems);
+        }
+        WorkerCalls workers = new WorkerCalls(
+                vertx, cluster, ClusterObjects.contentOf(objects.findOwn(Secret.class, cluster.nameOf("admin"))));
+        ObservedCluster seen = new ClusterObserver(cluster, objects, workers).observe();
+        ClusterRestore restore = new ClusterRestore(cluster, objects, problems);
+        boolean open = restore.isOpen(seen.report());
+
+        Step step = StepPlanner.next(cluster, seen);
+        try {
+            new StepRunner(cluster, objects, workers, seen.pods()).run(step);
+            if (step == Step.DONE && !open) {
+                step = restore.advance(seen.report().orElseThrow(), () -> isEmpty(workers, seen));
+            }
+        } catch (TrivetException | KubernetesClientException | IllegalStateException refusal) {
+            step = Step.waiting("Refused", step.message() + " This has not worked yet: " + describe(refusal));
+        }
+        if (open && !cluster.isPaused()) {
+            ClusterManifests manifests = new ClusterManifests(cluster);
+            attempt("create the clients' Service", problems, () -> objects.apply(manifests.clientService()));
+            attempt(
+                    "schedule the backups",
+                    problems,
+                    () -> objects.applyIf(cluster.has("/backup"), manifests.backup()));
+        }
+
+        StatusWriter writer = new StatusWriter(resource);
+        Optional<String> lastBackup =
+                cluster.has("/backup") ? JobFacts.checkBackups(objects, problems) : Optional.empty();
+        ClusterResource.Status status = writer.status(seen, step, open, problems, lastBackup);
+        writer.reportChanges(objects);
+        boolean changed = !status.equals(resource.getStatus());
+        resource.setStatus(status);
+        UpdateControl<ClusterResource> control =
+                changed ? UpdateControl.patchStatus(resource) : UpdateControl.noUpdate();
+        return control.rescheduleAfter(step.action() == Step.Action.NONE ? WHILE_IDLE : WHILE_WORKING);
+    }
+
+    private static void updateObjects(DesiredCluster cluster, ClusterObjects objects, List<String> problems) {
+        ObjectUpdater updater = new ObjectUpdater(cluster, objects, problems);
+        ClusterManifests manifests = new ClusterManifests(cluster);
+        attempt("write the Secrets", problems, updater::updateSecrets);
+        attempt(
+                "apply the network policy",
+                problems,
+                () -> objects.applyIf(cluster.spec().path("networkPolicy").asBoolean(), manifests.networkPolicy()));
+        attempt("update the nodes", problems, updater::updateNodes);
+        attempt("enlarge the claims", problems, updater::enlargeClaims);
+        attempt(
+                "set up monitoring",
+                problems,
+                () -> objects.applyIf(cluster.spec().at("/monitoring/enabled").asBoolean(), manifests.monitoring()));
+    }
+
+    private static boolean isEmpty(WorkerCalls workers, ObservedCluster seen) {
+        KeyPage page = workers.any(seen.pods(), client -> client.list("", new ListOptions().setLimit(1)));
+        return page.entries().isEmpty() && page.next().isEmpty();
+    }
+
+    /** One wrong field must not stop the other parts, such as the renewal of the certificate. */
+    private static void attempt(String purpose, List<String> problems, Runnable part) {
+        try {
+            part.run();
+        } catch (KubernetesClientException | IllegalArgumentException | IllegalStateException failure) {
+            LOG.debug("cannot {}", purpose, failure);
+            problems.add("Cannot " + purpose + ": " + describe(failure).replaceFirst("\\.?$", "."));
+        }
+    }
+
+    private static String describe(RuntimeException failure) {
+        return failure instanceof KubernetesClientException refusal && refusal.getStatus() != null
+                ? refusal.getStatus().getMessage()
+                : String.valueOf(failure.getMessage());
+    }
+}

@@ -1,0 +1,231 @@
+package io.trivet.operator.manifest;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Makes a cluster's Kubernetes objects from the YAML files of this package. Only the Secrets have their own class. */
+public final class ClusterManifests {
+    /** The annotation of a pod template that changes when its pods must restart. */
+    public static final String SPEC_HASH = "trivet.io/spec-hash";
+
+    private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
+    private static final JsonMapper JSON =
+            JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
+    private static final Pattern METRIC = Pattern.compile("\\b(trivet_\\w+|up)\\b(\\{)?");
+
+    private final DesiredCluster cluster;
+    private final JsonNode spec;
+    /** Pods learn their namespace when they start, so the plain manifests fit every namespace. */
+    private final DesiredCluster inPod;
+
+    public ClusterManifests(DesiredCluster cluster) {
+        this.cluster = cluster;
+        this.spec = cluster.spec();
+        this.inPod = new DesiredCluster(cluster.name(), "$(NAMESPACE)", spec);
+    }
+
+    /** The controllers come before the workers, because a new image or setting must prove itself on a controller. */
+    public List<HasMetadata> nodes() {
+        ObjectNode values = values();
+        values.set("controllerPod", controllerPod());
+        values.set("workerPod", workerPod());
+        if (cluster.has("/postgres/sidecar")) {
+            values.set("claim", fill("claim", values));
+        }
+        return objects("nodes", values);
+    }
+
+    public List<HasMetadata> clientService() {
+        return objects("client-service", values());
+    }
+
+    public List<HasMetadata> networkPolicy() {
+        ObjectNode values = values();
+        if (cluster.has("/postgres/external")) {
+            values.putObject("postgresPort")
+                    .put("port", spec.at("/postgres/external/port").asInt(5432));
+        }
+        return objects("network-policy", values);
+    }
+
+    public List<HasMetadata> monitoring() {
+        ObjectNode values = values();
+        if (cluster.usesHttps()) {
+            ObjectNode tls = values.putObject("scrapeTls").put("serverName", cluster.domain());
+            tls.withObject("/ca/secret")
+                    .put("name", cluster.nameOf("monitoring"))
+                    .put("key", "ca.crt");
+        }
+        ObjectNode alerts = YamlTemplate.read("alerts").get(0);
+        alerts.findParents("expr").forEach(rule -> ((ObjectNode) rule).put("expr", limitToCluster(rule.get("expr"))));
+        return objects("monitoring", values.set("alerts", alerts));
+    }
+
+    /** Otherwise the rules of each cluster would also fire for all other clusters. */
+    private String limitToCluster(JsonNode query) {
+        String labels = "{namespace=\"" + cluster.namespace() + "\", job=\"trivet-" + cluster.name() + "\"";
+        return METRIC.matcher(query.asText())
+                .replaceAll(metric -> metric.group(1) + labels + (metric.group(2) == null ? "}" : ", "));
+    }
+
+    public List<HasMetadata> backup() {
+        // Without the slash, each backup would replace one file.
+        String folder = spec.at("/backup/to").asText().replaceFirst("/*$", "/");
+        JsonNode pod = jobPod(
+                "backup",
+                "backup",
+                "--to",
+                folder,
+                "--keep",
+                spec.at("/backup/keep").asText());
+        return objects("backup", values().set("pod", pod));
+    }
+
+    public Job restore() {
+        JsonNode pod = jobPod("restore", "admin", spec.at("/restore/from").asText());
+        annotate(pod, select("image", "imagePullSecrets", "restore"));
+        return (Job) objects("restore", values().set("pod", pod)).get(0);
+    }
+
+    private JsonNode controllerPod() {
+        int voters = Math.min(spec.get("replicationFactor").asInt(), 5);
+        ObjectNode values = nodeValues("controller").put("mapVoters", firstWorkers(voters, cluster::workerName));
+        return pod(values, List.of("node-pod", "controller-pod"));
+    }
+
+    private JsonNode workerPod() {
+        ObjectNode values = nodeValues("worker");
+        values.put(
+                "passwordSecret",
+                cluster.text("/postgres/external/passwordSecret").orElse(cluster.nameOf("postgres")));
+        cluster.text("/postgres/external/host")
+                .ifPresent(host -> values.put("postgresHost", host.replace("{ordinal}", "$(ORDINAL)")));
+        ArrayNode options = values.putArray("postgresOptions");
+        spec.at("/postgres/sidecar/settings")
+                .properties()
+                .forEach(setting -> options.add(
+                        "--" + setting.getKey() + "=" + setting.getValue().asText()));
+
+        List<String> files = new ArrayList<>(List.of("node-pod", "worker-pod"));
+        files.add(cluster.has("/postgres/sidecar") ? "sidecar-postgres" : "external-postgres");
+        if (cluster.has("/postgres/external/caSecret")) {
+            files.add("external-postgres-tls");
+        }
+        if (spec.at("/workers/spread").asText().equals("Required")) {
+            files.add("own-machine");
+        }
+        // The hash covers the user's input, not the result. So a new operator with other templates restarts no worker.
+        ObjectNode input =
+                select("image", "imagePullSecrets", "settings", "workers", "postgres", "http", "certificateSecret");
+        input.withObject("/workers").remove("count");
+        input.withObject("/postgres/sidecar").remove("storage");
+        input.withObject("/http").remove("usersSecret");
+        return annotate(pod(values, files), input);
+    }
+
+    private JsonNode jobPod(String role, String login, String... arguments) {
+        ObjectNode values = values(role, spec.path(role))
+                .put("login", cluster.nameOf(login))
+                .put("workerUrls", firstWorkers(3, inPod::workerUrl));
+        Stream.of(arguments).forEach(values.putArray("args").add(role)::add);
+        // The Services and the policy of the nodes must not select this pod.
+        values.withObject("/labels/own").put("app.kubernetes.io/name", "trivet-" + role);
+        if (cluster.usesHttps()) {
+            values.put("clientAuthority", "/secrets/login/ca.crt");
+        }
+        return pod(values, List.of("job-pod"));
+    }
+
+    private JsonNode pod(ObjectNode values, List<String> files) {
+        JsonNode pod = fill("pod", values);
+        files.forEach(file -> YamlTemplate.merge(pod, fill(file, values)));
+        YamlTemplate.merge(pod.at("/spec/containers/0/env"), values.path("settings"));
+        return YamlTemplate.merge(pod, values.at("/own/podTemplate"));
+    }
+
+    private ObjectNode nodeValues(String role) {
+        ObjectNode values = values(role, spec.get(role + "s"))
+                .put("domain", inPod.domain())
+                .put("allowedHosts", String.join(",", inPod.hosts()))
+                .put("certificateSecret", cluster.certificateSecret())
+                .put("probeScheme", cluster.scheme().toUpperCase(Locale.ROOT));
+        if (cluster.usesHttps()) {
+            values.put("httpCerts", "/secrets/certs/node").put("nodeAuthority", "/secrets/certs/node/ca.crt");
+        }
+        ArrayNode variables = values.putArray("settings");
+        Stream.of(spec.path("settings"), values.at("/own/settings"))
+                .flatMap(JsonNode::propertyStream)
+                .forEach(setting -> variables
+                        .addObject()
+                        .put("name", "TRIVET_" + setting.getKey())
+                        .put("value", setting.getValue().asText()));
+        return values;
+    }
+
+    /** @param own the part of the spec that describes these pods */
+    private ObjectNode values(String role, JsonNode own) {
+        ObjectNode values = values().put("role", role).set("own", own);
+        values.withObject("/labels").set("own", JSON.valueToTree(cluster.labels(role)));
+        return values;
+    }
+
+    private ObjectNode values() {
+        Map<String, Object> labels = Map.of(
+                "nodes", cluster.labels(),
+                "worker", cluster.labels("worker"),
+                "controller", cluster.labels("controller"),
+                "backup", cluster.labels("backup"));
+        return JSON.valueToTree(
+                Map.of("name", cluster.name(), "scheme", cluster.scheme(), "spec", spec, "labels", labels));
+    }
+
+    private static String firstWorkers(int count, IntFunction<String> format) {
+        return IntStream.range(0, count).mapToObj(format).collect(Collectors.joining(","));
+    }
+
+    private ObjectNode select(String... fields) {
+        return spec.<ObjectNode>deepCopy().retain(fields);
+    }
+
+    private static JsonNode annotate(JsonNode pod, JsonNode input) {
+        try {
+            String hash = UUID.nameUUIDFromBytes(JSON.writeValueAsBytes(input)).toString();
+            pod.withObject("/metadata/annotations").put(SPEC_HASH, hash);
+            return pod;
+        } catch (JsonProcessingException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static JsonNode fill(String file, JsonNode values) {
+        return YamlTemplate.fill(YamlTemplate.read(file).get(0), values);
+    }
+
+    private List<HasMetadata> objects(String file, JsonNode values) {
+        return YamlTemplate.read(file).stream()
+                .map(template -> YamlTemplate.fill(template, values))
+                .map(object -> {
+                    cluster.labels().forEach(object.withObject("/metadata/labels")::put);
+                    return (HasMetadata) KUBERNETES.convertValue(object, KubernetesResource.class);
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,2 @@
+/** Turns a resource's spec into Kubernetes objects, without calling Kubernetes. */
+package io.trivet.operator.manifest;

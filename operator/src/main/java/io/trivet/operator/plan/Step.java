@@ -1,0 +1,34 @@
+package io.trivet.operator.plan;
+
+/**
+ * The one thing that the operator does next, or the reason why it does nothing.
+ *
+ * @param target its meaning depends on the action
+ * @param reason one word for the status and the event
+ */
+public record Step(Action action, int target, String reason, String message) {
+    public static final Step DONE = new Step(Action.NONE, 0, "Done", "The cluster matches its spec.");
+    public static final Step PAUSED =
+            new Step(Action.NONE, 0, "Paused", "The operator changes nothing, because spec.paused is true.");
+
+    public enum Action {
+        NONE,
+        WAIT,
+        /** The target is the new number of pods. */
+        GROW,
+        /** The target of these three is a number in the cluster map. */
+        DRAIN,
+        UNDRAIN,
+        REMOVE,
+        /** Moves the clients of a worker away before its removal. The target of this and the rest is an ordinal. */
+        LEAVE,
+        /** Deletes the claim and the pod of the last worker. */
+        SHRINK,
+        /** Deletes a pod. A ready pod must first agree to leave. */
+        RESTART
+    }
+
+    public static Step waiting(String reason, String message) {
+        return new Step(Action.WAIT, 0, reason, message);
+    }
+}

@@ -1,0 +1,223 @@
+package io.trivet.operator.manifest;
+
+import static io.trivet.operator.manifest.TestResources.demo;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.trivet.controller.ControllerVerticle;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.Setting;
+import io.trivet.worker.WorkerVerticle;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ClusterManifestsTest {
+    private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
+
+    @Test
+    void thePlainManifestsAreThoseOfTheOperator() throws IOException {
+        JsonNode example = TestResources.YAML.readTree(
+                TestResources.K8S.resolve("examples/minikube.yaml").toFile());
+        ClusterManifests manifests = new ClusterManifests(demo(example.get("spec")));
+        StringBuilder expected = new StringBuilder("""
+                # The cluster of examples/minikube.yaml, without the operator. See docs/how-to/kubernetes.md.
+                # ClusterManifestsTest generates this file from the operator's code.
+                """);
+        Stream.of(manifests.clientService(), manifests.networkPolicy(), manifests.nodes())
+                .flatMap(List::stream)
+                .forEach(object -> {
+                    if (object instanceof StatefulSet set) {
+                        set.getSpec().getUpdateStrategy().setType("RollingUpdate");
+                        set.getSpec().setMinReadySeconds(10);
+                    }
+                    expected.append(KUBERNETES.asYaml(object));
+                });
+        Path correct = Files.writeString(Path.of("target/plain.yaml"), expected).toAbsolutePath();
+        assertEquals(
+                expected.toString(),
+                Files.readString(TestResources.K8S.resolve("plain.yaml")),
+                "Run: cp " + correct + " deploy/k8s/");
+    }
+
+    /** If this fails, a new default in the definition or a new formula would restart the workers of every user. */
+    @Test
+    void aNewOperatorRestartsNoWorker() {
+        assertEquals("8692c850-d2c3-325a-b2f3-7c752690419b", workerHash("{image: a}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image: b                                                   | true
+            settings: {REPLACE_AFTER: 1m}                              | true
+            workers: {podTemplate: {metadata: {annotations: {a: b}}}}  | true
+            postgres: {sidecar: {settings: {work_mem: 8MB}}}           | true
+            http: {hosts: [kv.example.com]}                            | true
+            workers: {count: 9}                                        | false
+            controllers: {count: 3}                                    | false
+            postgres: {sidecar: {storage: 1Ti}}                        | false
+            http: {usersSecret: users}                                 | false
+            backup: {to: "s3://a", secret: b}                          | false
+            """)
+    void onlyAChangeOfTheirPodsRestartsTheWorkers(String change, boolean restarts) {
+        String changed = "{image: a, " + change + "}";
+        assertEquals(restarts, !workerHash(changed).equals(workerHash("{image: a}")));
+        assertEquals(restarts, !workerPod(changed).equals(workerPod("{image: a}")));
+    }
+
+    @Test
+    void scalingRestartsNoController() {
+        assertEquals(controllerPod("{image: a}"), controllerPod("{image: a, workers: {count: 9}}"));
+    }
+
+    @Test
+    void aPodTemplateIsMergedByName() {
+        PodTemplateSpec pod = workerPod("""
+                image: a
+                settings: {MAX_WATCHERS: 1, DOWN_AFTER: 9s}
+                workers:
+                  settings: {MAX_WATCHERS: 2}
+                  podTemplate:
+                    spec:
+                      affinity: null
+                      priorityClassName: storage
+                      containers: [{name: worker, env: [{name: JAVA_OPTS, value: -Xmx1g}]}, {name: proxy, image: b}]
+                """);
+        assertEquals(
+                List.of("a", "b"),
+                pod.getSpec().getContainers().stream().map(Container::getImage).toList());
+        assertEquals("storage", pod.getSpec().getPriorityClassName());
+        assertNull(pod.getSpec().getAffinity());
+        Map<String, String> environment = environment(pod);
+        assertEquals(
+                List.of("2", "9s", "-Xmx1g"),
+                Stream.of("TRIVET_MAX_WATCHERS", "TRIVET_DOWN_AFTER", "JAVA_OPTS")
+                        .map(environment::get)
+                        .toList());
+    }
+
+    @Test
+    void theNodesAcceptTheirSettings() {
+        String spec = """
+                image: a
+                replicationFactor: 7
+                partitions: 64
+                http: {tls: false}
+                postgres: {external: {host: "pg-{ordinal}.example.com", port: 6432, passwordSecret: p, caSecret: c}}
+                """;
+        Map<String, String> worker = environment(workerPod(spec));
+        assertEquals("pg-x.example.com", worker.get("TRIVET_POSTGRES_HOST"));
+        Configuration.read(new JsonObject(), worker, WorkerVerticle.settings());
+        Configuration.read(new JsonObject(), environment(controllerPod(spec)), ControllerVerticle.settings());
+        assertTrue(KUBERNETES
+                .asJson(new ClusterManifests(demo(spec)).networkPolicy())
+                .contains("{\"port\":6432}"));
+    }
+
+    @Test
+    void theDefinitionOffersEverySettingThatTheOperatorLeavesToUsers() {
+        String external = "{image: a, postgres: {external: {host: h, passwordSecret: p, caSecret: c}}}";
+        Set<String> taken = new TreeSet<>(List.of(
+                "TOKEN",
+                "HTTP_AUTH",
+                "HTTP_HOST",
+                "HTTP_PORT",
+                "HTTP_CLIENT_CERTS",
+                "CLUSTER_PORT",
+                "CLUSTER_TLS",
+                "POSTGRES_PASSWORD",
+                "WRITE_QUORUM",
+                "CONSOLE_COMMAND",
+                "CONSOLE_FAULT_SERVER",
+                "CONSOLE_FAULT_SERVER_KEY"));
+        Stream.of(workerPod("{image: a}"), workerPod(external), controllerPod(external))
+                .flatMap(pod -> environment(pod).keySet().stream())
+                .forEach(variable -> taken.add(variable.replaceFirst("^TRIVET_", "")));
+        taken.remove("LOG_FORMAT");
+        Map.of("workers", WorkerVerticle.settings(), "controllers", ControllerVerticle.settings())
+                .forEach((role, groups) -> assertEquals(
+                        groups.stream()
+                                .flatMap(group -> group.settings().stream())
+                                .map(Setting::name)
+                                .filter(name -> !taken.contains(name))
+                                .sorted()
+                                .toList(),
+                        TestResources.SCHEMA
+                                .at("/properties/" + role + "/properties/settings/properties")
+                                .propertyStream()
+                                .map(Map.Entry::getKey)
+                                .sorted()
+                                .toList(),
+                        "Update deploy/helm/templates/_schemas.tpl, and generate deploy/k8s/operator.yaml again."));
+    }
+
+    @Test
+    void theAlertsCoverOnlyTheirCluster() {
+        String rules = KUBERNETES
+                .convertValue(
+                        new ClusterManifests(demo("{image: a}")).monitoring().get(1), JsonNode.class)
+                .findValuesAsText("expr")
+                .toString();
+        assertTrue(rules.contains("up{namespace=\"shop\", job=\"trivet-demo\", job=~"), rules);
+        assertFalse(
+                Pattern.compile("trivet_\\w++(?!\\{namespace)").matcher(rules).find(), rules);
+    }
+
+    /** Expands references as Kubernetes does: only to earlier variables. */
+    private static Map<String, String> environment(PodTemplateSpec pod) {
+        Map<String, String> values = new HashMap<>();
+        for (EnvVar variable : pod.getSpec().getContainers().get(0).getEnv()) {
+            String field = variable.getName().endsWith("_WORKERS") ? "4" : "x";
+            String value =
+                    variable.getValueFrom() != null ? field : Objects.requireNonNullElse(variable.getValue(), "");
+            values.put(
+                    variable.getName(),
+                    Pattern.compile("\\$\\((\\w+)\\)")
+                            .matcher(value)
+                            .replaceAll(name -> Objects.requireNonNull(values.get(name.group(1)), value)));
+        }
+        return values;
+    }
+
+    private static String workerHash(String spec) {
+        return workerPod(spec).getMetadata().getAnnotations().get(ClusterManifests.SPEC_HASH);
+    }
+
+    private static PodTemplateSpec workerPod(String spec) {
+        return find(StatefulSet.class, spec).getSpec().getTemplate();
+    }
+
+    private static PodTemplateSpec controllerPod(String spec) {
+        return find(Deployment.class, spec).getSpec().getTemplate();
+    }
+
+    private static <T> T find(Class<T> type, String spec) {
+        return new ClusterManifests(demo(spec))
+                .nodes().stream()
+                        .filter(type::isInstance)
+                        .map(type::cast)
+                        .findFirst()
+                        .orElseThrow();
+    }
+}
