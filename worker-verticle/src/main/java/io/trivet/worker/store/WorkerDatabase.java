@@ -117,7 +117,8 @@ public final class WorkerDatabase {
             return Future.failedFuture(StoreException.timedOut(FACTS_TIMEOUT_SECONDS));
         }
         lastFacts = lockConnection
-                .map(connection -> PostgresFactsQuery.read(connection, context.settings().database()))
+                .map(connection ->
+                        PostgresFactsQuery.read(connection, context.settings().database()))
                 .orElseGet(() -> Future.failedFuture(StoreException.closed()));
         return lastFacts.timeout(FACTS_TIMEOUT_SECONDS, TimeUnit.SECONDS).recover(StoreException::failedFuture);
     }
