@@ -80,7 +80,7 @@ final class ClusterObjects {
 
     void applyWithoutOwner(HasMetadata object) {
         unlessRecent(object, client.getKubernetesSerialization().asJson(object), () -> {
-            requireOwn(client.resource(object).inNamespace(namespace).get());
+            findCurrent(object).ifPresent(this::requireOwn);
             client.resource(object)
                     .inNamespace(namespace)
                     .fieldManager("trivet-operator")
@@ -102,13 +102,14 @@ final class ClusterObjects {
                 unlessRecent(
                         object,
                         "",
-                        () -> Optional.ofNullable(client.resource(object)
-                                        .inNamespace(namespace)
-                                        .get())
-                                .filter(this::isOwn)
-                                .ifPresent(this::delete));
+                        () -> findCurrent(object).filter(this::isOwn).ifPresent(this::delete));
             }
         }
+    }
+
+    private Optional<HasMetadata> findCurrent(HasMetadata object) {
+        return Optional.ofNullable(
+                client.resource(object).inNamespace(namespace).get());
     }
 
     private void unlessRecent(HasMetadata object, String content, Runnable write) {
@@ -203,6 +204,10 @@ final class ClusterObjects {
         return content;
     }
 
+    static boolean isComponent(HasMetadata object, String component) {
+        return component.equals(object.getMetadata().getLabels().get(DesiredCluster.COMPONENT_LABEL));
+    }
+
     private boolean isOwn(HasMetadata object) {
         return resource.getMetadata()
                 .getName()
@@ -211,7 +216,7 @@ final class ClusterObjects {
 
     /** An application often has a Service with the name that one would also give to its cluster. */
     <T extends HasMetadata> T requireOwn(T existing) {
-        if (existing != null && !isOwn(existing)) {
+        if (!isOwn(existing)) {
             throw new IllegalStateException(
                     "The " + existing.getKind() + " " + existing.getMetadata().getName()
                             + " belongs to something else, and was not changed."

@@ -1,14 +1,12 @@
 package io.trivet.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.trivet.client.TrivetException;
-import io.trivet.operator.manifest.ClusterManifests;
 import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.plan.ClusterReport;
 import io.trivet.operator.plan.ObservedCluster;
@@ -30,18 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects what the planner needs from Kubernetes and from the workers. It changes nothing. */
-final class ClusterObserver {
+record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCalls workers) {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
-
-    private final DesiredCluster cluster;
-    private final ClusterObjects objects;
-    private final WorkerCalls workers;
-
-    ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCalls workers) {
-        this.cluster = cluster;
-        this.objects = objects;
-        this.workers = workers;
-    }
 
     ObservedCluster observe() {
         List<Pod> all = objects.list(Pod.class).stream()
@@ -70,13 +58,14 @@ final class ClusterObserver {
                         all.stream()
                                 .filter(pod ->
                                         current.contains(pod.getMetadata().getName())),
-                        PodFacts.newest(all.stream().filter(pod -> PodFacts.is(pod, "controller"))).stream())
+                        PodFacts.newest(all.stream().filter(pod -> ClusterObjects.isComponent(pod, "controller")))
+                                .stream())
                 .anyMatch(pod -> PodFacts.containerProblem(pod).isPresent());
     }
 
     private List<WorkerPod> workerPods(StatefulSet set, List<Pod> all) {
         // Not the hash of the spec: if Kubernetes has refused the new template, each new pod would be outdated again.
-        String hash = hashOf(set.getSpec().getTemplate().getMetadata());
+        String hash = PodFacts.specHash(set.getSpec().getTemplate().getMetadata());
         Set<String> deletedClaims = objects.list(PersistentVolumeClaim.class).stream()
                 .filter(HasMetadata::isMarkedForDeletion)
                 .map(claim -> claim.getMetadata().getName())
@@ -95,17 +84,13 @@ final class ClusterObserver {
                                     ordinal,
                                     stateOf(pod),
                                     PodFacts.age(pod),
-                                    !hash.equals(hashOf(pod.getMetadata())),
+                                    !hash.equals(PodFacts.specHash(pod.getMetadata())),
                                     Leaving.valueOf(
                                             pod.getMetadata().getAnnotations().getOrDefault(Leaving.ANNOTATION, "NO")),
                                     deletedClaims.contains(cluster.claimName(ordinal)),
                                     PodFacts.problem(pod)));
         }
         return pods;
-    }
-
-    static String hashOf(ObjectMeta template) {
-        return template.getAnnotations().getOrDefault(ClusterManifests.SPEC_HASH, "");
     }
 
     private static State stateOf(Pod pod) {
@@ -136,7 +121,7 @@ final class ClusterObserver {
             return Optional.empty();
         }
         return all.stream()
-                .filter(pod -> PodFacts.is(pod, "controller") && !PodFacts.isReady(pod))
+                .filter(pod -> ClusterObjects.isComponent(pod, "controller") && !PodFacts.isReady(pod))
                 .findFirst()
                 .map(pod -> ("Waiting until " + pod.getMetadata().getName() + " is ready. " + PodFacts.problem(pod))
                         .strip())

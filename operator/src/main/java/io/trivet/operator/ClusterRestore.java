@@ -78,7 +78,7 @@ record ClusterRestore(DesiredCluster cluster, ClusterObjects objects, List<Strin
     }
 
     private static String hashOf(Job job) {
-        return ClusterObserver.hashOf(job.getSpec().getTemplate().getMetadata());
+        return PodFacts.specHash(job.getSpec().getTemplate().getMetadata());
     }
 
     private Map<String, String> state() {

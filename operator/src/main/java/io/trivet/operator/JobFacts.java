@@ -2,7 +2,6 @@ package io.trivet.operator;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.trivet.operator.manifest.DesiredCluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,7 @@ final class JobFacts {
     /** Returns the end of the last successful backup, and reports a later backup that has failed or cannot start. */
     static Optional<String> checkBackups(ClusterObjects objects, List<String> problems) {
         List<Job> jobs = objects.list(Job.class).stream()
-                .filter(job -> "backup".equals(job.getMetadata().getLabels().get(DesiredCluster.COMPONENT_LABEL)))
+                .filter(job -> ClusterObjects.isComponent(job, "backup"))
                 .sorted(Comparator.comparing((Job job) -> job.getMetadata().getCreationTimestamp())
                         .reversed())
                 .toList();

@@ -3,9 +3,10 @@ package io.trivet.operator;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
-import io.trivet.operator.manifest.DesiredCluster;
+import io.trivet.operator.manifest.ClusterManifests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,8 +27,9 @@ final class PodFacts {
 
     private PodFacts() {}
 
-    static boolean is(Pod pod, String component) {
-        return component.equals(pod.getMetadata().getLabels().get(DesiredCluster.COMPONENT_LABEL));
+    /** @param pod the metadata of a pod or of a pod template */
+    static String specHash(ObjectMeta pod) {
+        return pod.getAnnotations().getOrDefault(ClusterManifests.SPEC_HASH, "");
     }
 
     static boolean isReady(Pod pod) {
