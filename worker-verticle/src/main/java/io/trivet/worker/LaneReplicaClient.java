@@ -132,10 +132,17 @@ final class LaneReplicaClient implements ReplicaClient {
                 .flatMap(address -> endpoint.map(from -> from.send(address, call, timeLimit)))
                 .orElseGet(() -> Future.failedFuture("worker " + worker + " is not reachable"))
                 .map(response -> {
-                    if (!(request instanceof ReplicaRequest.Digest || request instanceof ReplicaRequest.ListKeys)) {
+                    if (!isScan(request)) {
                         latency.record(sentAt, scheduler.nowMillis());
                     }
                     return ((RpcResponse.FromReplica) response).response();
                 });
+    }
+
+    /** A scan waits for other scans, so its duration says nothing about the replica. */
+    private static boolean isScan(ReplicaRequest request) {
+        return request instanceof ReplicaRequest.Digest
+                || request instanceof ReplicaRequest.ListKeys
+                || request instanceof ReplicaRequest.Settle;
     }
 }

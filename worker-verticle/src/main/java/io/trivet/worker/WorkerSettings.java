@@ -73,7 +73,7 @@ record WorkerSettings(
             "STORAGE_THREADS",
             SettingType.integer(1, 64),
             "1",
-            "The number of event loops that serve partitions, each with three PostgreSQL connections. If there"
+            "The number of event loops that serve partitions, each with four PostgreSQL connections. If there"
                     + " are several, they also serve HTTP. Use one for every two cores of this worker.");
     private static final Setting<Duration> STALL_LIMIT = Setting.of(
             "STALL_LIMIT",

@@ -1,10 +1,13 @@
 package io.trivet.core;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Runs an asynchronous action for each item of a collection, and stops at the first failure. */
@@ -14,7 +17,11 @@ public final class FutureSequence {
     private FutureSequence() {}
 
     public static <T> Future<Void> forEach(Iterable<T> items, Function<T, Future<Void>> action) {
-        return next(items.iterator(), action);
+        Iterator<T> left = items.iterator();
+        Supplier<Optional<T>> next = () -> left.hasNext() ? Optional.of(left.next()) : Optional.empty();
+        return next.get()
+                .map(first -> repeat(first, item -> action.apply(item).map(done -> next.get())))
+                .orElseGet(Future::succeededFuture);
     }
 
     /** Runs a few actions at a time. Use this for cheap actions that mostly wait. */
@@ -33,17 +40,24 @@ public final class FutureSequence {
         return all.mapEmpty();
     }
 
-    private static <T> Future<Void> next(Iterator<T> items, Function<T, Future<Void>> action) {
-        // Loop over futures that are already complete, so that a long sequence does not overflow the stack.
-        while (items.hasNext()) {
-            Future<Void> done = action.apply(items.next());
-            if (!done.isComplete()) {
-                return done.compose(v -> next(items, action));
+    /** Runs the step, and again with its result, until that result is empty. The stack does not grow meanwhile. */
+    public static <T> Future<Void> repeat(T first, Function<T, Future<Optional<T>>> step) {
+        Promise<Void> done = Promise.promise();
+        continueAfter(Future.succeededFuture(Optional.of(first)), step, done);
+        return done.future();
+    }
+
+    private static <T> void continueAfter(
+            Future<Optional<T>> previous, Function<T, Future<Optional<T>>> step, Promise<Void> done) {
+        Future<Optional<T>> last = previous;
+        while (last.isComplete()) {
+            if (last.failed() || last.result().isEmpty()) {
+                done.handle(last.mapEmpty());
+                return;
             }
-            if (done.failed()) {
-                return done;
-            }
+            last = Future.succeededFuture(last.result().get()).compose(step);
         }
-        return Future.succeededFuture();
+        Future<Optional<T>> awaited = last;
+        awaited.onComplete(result -> continueAfter(awaited, step, done));
     }
 }

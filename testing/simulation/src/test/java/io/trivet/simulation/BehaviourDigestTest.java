@@ -13,11 +13,11 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("be24b04870ae901e", digest("--seeds", "100"));
+        assertEquals("19c6507bc062002f", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("021648426af17043", digest("--seeds", "30", "--watch"));
+        assertEquals("05f85a9452fcba2f", digest("--seeds", "30", "--watch"));
     }
 }

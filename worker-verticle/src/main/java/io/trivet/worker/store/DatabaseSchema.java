@@ -13,8 +13,8 @@ import java.util.Objects;
 
 /** Creates the tables of {@code schema.sql} in an empty schema, and rejects the tables of any other version. */
 final class DatabaseSchema {
-    /** The versions of releases start at 101. Lower versions belong to development builds. */
-    private static final int VERSION = 101;
+    /** The versions of releases start at 102. Lower versions belong to development builds. */
+    private static final int VERSION = 102;
 
     /** PostgreSQL's codes for a missing privilege, and for a schema that exists although the user cannot see it. */
     private static final List<String> NOT_PERMITTED = List.of("42501", "42P06");

@@ -1,38 +1,33 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.data.RowDigest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
-/** Computes the digest of each bucket of one partition, for comparison with other replicas. */
-final class DigestQuery implements FencedQuery<Integer, List<Long>> {
+/** Computes the digest of a range of one partition's rows, for comparison with other replicas. */
+final class DigestQuery implements FencedQuery<KeyRange, ReplicaResponse.RangeDigest> {
     @Override
     public String sql() {
         return Fence.READ_GUARD + """
-                select d.bucket, d.digest from f left join lateral (
-                  select r.bucket, bit_xor(r.digest) as digest from rows r
-                  where r.partition = $3 and r.fill = coalesce((select fill from partitions where partition = $3), 0)
-                  group by r.bucket
-                ) d on true""";
+                select d.* from f, lateral (
+                  select coalesce(bit_xor(r.digest), 0), (array_agg(r.key order by r.key))[$5::int]
+                  from (select r.key, r.digest from rows r where %s and r.key >= $4 order by r.key limit $5::int) r
+                ) d""".formatted(RowColumns.IN_PARTITION);
     }
 
     @Override
-    public void bind(List<Integer> requests, Tuple parameters) {
-        parameters.addValue(requests.get(0));
+    public void bind(List<KeyRange> requests, Tuple parameters) {
+        requests.get(0).addTo(parameters);
     }
 
     @Override
-    public List<List<Long>> results(List<Integer> requests, RowSet<Row> found) {
-        Long[] buckets = new Long[RowDigest.BUCKETS];
-        Arrays.fill(buckets, 0L);
-        for (Row row : found) {
-            if (row.getValue(0) != null) {
-                buckets[row.getInteger(0)] = row.getLong(1);
-            }
-        }
-        return List.of(List.of(buckets));
+    public List<ReplicaResponse.RangeDigest> results(List<KeyRange> requests, RowSet<Row> found) {
+        Row row = found.iterator().next();
+        return List.of(new ReplicaResponse.RangeDigest(
+                row.getLong(0), Optional.ofNullable(row.getBuffer(1)).map(last -> Bytes.of(last.getBytes()))));
     }
 }

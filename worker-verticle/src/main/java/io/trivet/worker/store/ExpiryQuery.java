@@ -9,8 +9,7 @@ import io.vertx.sqlclient.Tuple;
 import java.util.List;
 
 /**
- * Finds the earliest expiries under some prefixes of a partition. It reads only those ranges of the primary key. An
- * index on the expiry would slow down every write with a TTL, watched or not.
+ * Finds the earliest expiries under some prefixes of a partition. It skips the keys that never expire.
  */
 final class ExpiryQuery implements FencedQuery<ExpiryQuery.Request, List<KeyExpiry>> {
     record Request(int partition, List<Bytes> prefixes, int limit) {}
@@ -20,14 +19,14 @@ final class ExpiryQuery implements FencedQuery<ExpiryQuery.Request, List<KeyExpi
         return Fence.READ_GUARD + """
                 select e.* from f left join lateral (
                   select r.* from unnest($4::bytea[], $5::bytea[]) as i(low, high), lateral (
-                    select r.key, r.expires_at from rows r
-                    where r.partition = $3 and r.fill = coalesce((select fill from partitions where partition = $3), 0)
-                      and r.key >= i.low and r.key < i.high and r.value is not null and r.expires_at is not null
-                    order by r.expires_at, r.key limit $6
+                    select r.key, r.due_at from rows r
+                    where %s
+                      and r.key >= i.low and r.key < i.high and r.value is not null and r.due_at is not null
+                    order by r.due_at, r.key limit $6
                   ) r
-                  order by r.expires_at, r.key limit $6
+                  order by r.due_at, r.key limit $6
                 ) e on true
-                order by e.expires_at, e.key""";
+                order by e.due_at, e.key""".formatted(RowColumns.IN_PARTITION);
     }
 
     @Override

@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
  * </ol>
  */
 final class LaneConnector {
-
     static final List<String> COMMIT_STATEMENTS = List.of(
             UpsertStatement.ROWS_SQL,
             UpsertStatement.LOG_SQL,
@@ -54,6 +53,7 @@ final class LaneConnector {
             List<PgConnection> connections,
             Map<String, PreparedStatement> commits,
             Map<String, PreparedStatement> reads,
+            Map<String, PreparedStatement> lists,
             Map<String, PreparedStatement> scans,
             Map<Integer, AcceptorStateTable.PartitionState> acceptorStates) {}
 
@@ -87,10 +87,12 @@ final class LaneConnector {
         Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
         Future<Map<String, PreparedStatement>> forReads =
                 openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS);
+        Future<Map<String, PreparedStatement>> forLists =
+                openForQueries(OldSessionTerminator.listLabel(lane), StoreQueries.LIST_STATEMENTS);
         Future<Map<String, PreparedStatement>> forScans =
                 openForQueries(OldSessionTerminator.scanLabel(lane), StoreQueries.SCAN_STATEMENTS);
-        return Future.join(forCommits, forReads, forScans)
-                .compose(all -> new FencedQuery.Executor(forScans.result(), fence)
+        return Future.join(forCommits, forReads, forLists, forScans)
+                .compose(all -> new FencedQuery.Executor(forLists.result(), fence)
                         .of(new AcceptorStateTable.LoadQuery())
                         .apply(List.of(FencedQuery.NO_ARGUMENT)))
                 .map(acceptorStates -> new Connected(
@@ -99,6 +101,7 @@ final class LaneConnector {
                         List.copyOf(opened),
                         forCommits.result(),
                         forReads.result(),
+                        forLists.result(),
                         forScans.result(),
                         acceptorStates.get(0)));
     }

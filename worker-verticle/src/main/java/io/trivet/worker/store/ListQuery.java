@@ -2,6 +2,7 @@ package io.trivet.worker.store;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
@@ -55,20 +56,19 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
     @Override
     public String sql() {
         return Fence.READ_GUARD + """
-                select l.key, l.etag_ballot, l.etag_step, l.version, l.expires_at, l.written_at, l.content_type,
-                  l.size, l.bytes_before, case when $8 and l.bytes_before < $9 then l.value end as value, l.place
+                select l.key, l.state, case when $8 and l.bytes_before < $9 then l.value end,
+                  l.size, l.bytes_before, l.place
                 from f left join lateral (
                   select a.*, sum(a.size) over (order by a.key rows unbounded preceding) - a.size as bytes_before
                   from (
                     select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
                       lateral (
-                        select key, etag_ballot, etag_step, version, expires_at, written_at, content_type,
-                          octet_length(value) as size, case when $8 then value end as value,
+                        select key, state, octet_length(value) as size, case when $8 then value end as value,
                           row_number() over (order by r.key rows unbounded preceding) as place
                         from rows r
                         where r.partition = i.partition and r.fill = coalesce(p.fill, 0)
-                          and r.key >= $4 and r.key < $5 and r.key <> ''::bytea
-                          and r.value is not null and (r.expires_at is null or r.expires_at > $7)
+                          and r.key >= $4 and r.key < $5
+                          and r.value is not null and (r.due_at is null or r.due_at > $7)
                         order by r.key limit $10
                       ) r
                     order by r.key limit $6
@@ -80,7 +80,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
     @Override
     public void bind(List<Request> requests, Tuple parameters) {
         Request request = requests.get(0);
-        byte[] from = RowSummaryQuery.successor(request.after);
+        byte[] from = request.after.successor().array();
         byte[] prefix = request.prefix.array();
         parameters
                 .addValue(request.partitions.toArray(Integer[]::new))
@@ -123,14 +123,16 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
     }
 
     private static ListedKey item(Row row, boolean withValue) {
+        KeyState state = RowColumns.row(row, 1).state();
+        KeyState.Content.Value value = (KeyState.Content.Value) state.content();
         return new ListedKey(
                 RowColumns.bytes(row, 0),
-                RowColumns.stamp(row, 1),
-                row.getLong("version"),
-                RowColumns.expiry(row, 4),
-                row.getLong("written_at"),
-                RowColumns.text(row, 6),
+                state.etag(),
+                state.version(),
+                state.expiresAt(),
+                state.writtenAt(),
+                value.mediaType(),
                 row.getInteger("size"),
-                withValue ? Optional.of(Bytes.of(row.getBuffer("value").getBytes())) : Optional.empty());
+                withValue ? Optional.of(value.bytes()) : Optional.empty());
     }
 }

@@ -13,10 +13,9 @@ import java.util.TreeMap;
 
 /**
  * Moves rows from the {@link RowLog} into the table {@code rows}: all of them at a checkpoint, and those that a scan
- * needs before that scan. It uses the connection for scans, so that commits and reads continue meanwhile.
+ * needs before that scan. It uses the connection for lists, so that commits and reads continue meanwhile.
  */
 final class LogMover {
-
     private static final long TICK_MILLIS = 250;
 
     /** A checkpoint rests three times as long as it works. At full speed, it would slow the commits down. */
@@ -81,7 +80,7 @@ final class LogMover {
         inCheckpoint = true;
         log.startCheckpoint()
                 .compose(checkpoint -> moveWithRests(checkpoint.keys())
-                        .compose(moved -> queries.runBetweenScans(() -> table.deleteUpTo(checkpoint.lastRecord())))
+                        .compose(moved -> queries.runBetweenLists(() -> table.deleteUpTo(checkpoint.lastRecord())))
                         .map(checkpoint))
                 .onSuccess(checkpoint -> {
                     log.finishCheckpoint(checkpoint);
@@ -94,13 +93,13 @@ final class LogMover {
 
     /** Completes when the table {@code rows} has all matching rows that were committed before this call. */
     Future<Void> move(Collection<Integer> partitions, Bytes prefix) {
-        return FutureSequence.forEach(LogTable.inMoves(log.keysToMove(partitions, prefix)), this::moveBetweenScans);
+        return FutureSequence.forEach(LogTable.inMoves(log.keysToMove(partitions, prefix)), this::moveBetweenLists);
     }
 
     private Future<Void> moveWithRests(List<HotKey> keys) {
         return FutureSequence.forEach(LogTable.inMoves(keys), some -> {
             long startedAt = scheduler.nowMillis();
-            return moveBetweenScans(some).compose(moved -> restAfter(scheduler.nowMillis() - startedAt));
+            return moveBetweenLists(some).compose(moved -> restAfter(scheduler.nowMillis() - startedAt));
         });
     }
 
@@ -109,8 +108,8 @@ final class LogMover {
         return urgent ? Future.succeededFuture() : scheduler.delay(REST.millisAfter(workMillis));
     }
 
-    private Future<Void> moveBetweenScans(List<HotKey> keys) {
-        return queries.runBetweenScans(() -> moveNow(keys));
+    private Future<Void> moveBetweenLists(List<HotKey> keys) {
+        return queries.runBetweenLists(() -> moveNow(keys));
     }
 
     private Future<Void> moveNow(List<HotKey> candidates) {
@@ -129,6 +128,6 @@ final class LogMover {
 
     /** Completes when the moves that have started so far have ended. */
     Future<Void> awaitRunningMoves() {
-        return queries.runBetweenScans(Future::succeededFuture);
+        return queries.runBetweenLists(Future::succeededFuture);
     }
 }

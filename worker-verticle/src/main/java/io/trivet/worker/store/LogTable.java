@@ -10,6 +10,7 @@ import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -27,7 +28,6 @@ import java.util.stream.IntStream;
  * @param statements returns the query for some SQL, always on the same connection
  */
 record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclient.Row>>> statements) {
-
     /** Small enough that encoding the rows delays the event loop only briefly. */
     static final int ROWS_PER_MOVE = 128;
 
@@ -56,7 +56,7 @@ record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclie
         RowColumns.Parameters arrays = new RowColumns.Parameters(rows.size());
         rows.forEach(arrays::add);
         Tuple parameters = Tuple.of(lane, record);
-        arrays.addTo(parameters);
+        arrays.addTo(parameters, Set.of());
         return statements
                 .apply(MOVE)
                 .execute(parameters)

@@ -88,6 +88,10 @@ final class OldSessionTerminator {
         return lanePrefix(lane) + "reads";
     }
 
+    static String listLabel(int lane) {
+        return lanePrefix(lane) + "lists";
+    }
+
     static String scanLabel(int lane) {
         return lanePrefix(lane) + "scans";
     }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
@@ -18,14 +19,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Stores the replicas of one lane in PostgreSQL, using one connection for writes and two for queries. The first failure
- * closes the store permanently, and the lane then connects a new store.
+ * Stores the replicas of one lane in PostgreSQL, using one connection for writes and three for queries. The first
+ * failure closes the store permanently, and the lane then connects a new store.
  */
 public final class PostgresStore implements ReplicaStorage {
     /** A longer key might not fit into the index. */
     public static final int MAX_KEY_BYTES = 1_024;
 
-    private static final int MIN_PAGE_SIZE = 2;
     private static final long MAX_LIST_BYTES = 1 << 20;
     /** A generous bound on the difference between the clocks of two leaders. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
@@ -40,6 +40,7 @@ public final class PostgresStore implements ReplicaStorage {
     private final CommitPipeline pipeline;
     private final AcceptorStateTable acceptorStates;
     private final DroppedRowCleanup cleanup;
+    private final UnsettledKeys unsettled;
     private final RowLog log;
     private final LogMover mover;
     private Optional<StoreException> failure = Optional.empty();
@@ -51,7 +52,8 @@ public final class PostgresStore implements ReplicaStorage {
         this.lineageAtConnect = connected.lineage();
         this.connections = connected.connections();
         this.fence = connected.fence();
-        this.queries = new StoreQueries(connected.reads(), connected.scans(), fence, context, this::fail);
+        this.queries = new StoreQueries(connected, context, this::fail);
+        this.unsettled = new UnsettledKeys(queries, context.scheduler());
         this.pipeline = new CommitPipeline(connected.commits(), fence, context, this::fail);
         this.acceptorStates = AcceptorStateTable.of(connected.acceptorStates(), this::isOwn);
         this.cleanup = new DroppedRowCleanup(
@@ -60,11 +62,12 @@ public final class PostgresStore implements ReplicaStorage {
                 acceptorStates.clearedPartitions(),
                 pipeline::add);
         this.log = new RowLog(context.settings().log());
-        LogTable logTable = new LogTable(lane, sql -> connected.scans().get(sql).query());
+        LogTable logTable = new LogTable(lane, sql -> connected.lists().get(sql).query());
         this.mover = new LogMover(log, logTable, queries, context, pipeline::flush);
         connections.forEach(connection -> connection.closeHandler(closed -> fail(StoreException.closed())));
         cleanup.start();
         mover.start();
+        unsettled.start();
     }
 
     /**
@@ -107,7 +110,7 @@ public final class PostgresStore implements ReplicaStorage {
                 .map(UpsertStatement.class::cast)
                 .filter(last -> last.canAdd(write));
         UpsertStatement statement = open.orElseGet(() -> new UpsertStatement(acceptorStates, log, context.settings()));
-        Future<CommitResult> committed = statement.add(write);
+        Future<CommitResult> committed = statement.add(write).onSuccess(done -> unsettled.onCommitted(write));
         if (open.isEmpty()) {
             pipeline.add(statement);
         }
@@ -165,25 +168,33 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     @Override
-    public Future<List<Long>> digests(int partition) {
-        return scan(List.of(partition), Bytes.EMPTY, () -> queries.digests(partition));
+    public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+        return scan(partition, () -> queries.digest(new KeyRange(partition, from, limit)));
     }
 
     @Override
-    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-        int pageSize = Math.max(MIN_PAGE_SIZE, limit);
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
         return scan(
-                List.of(partition),
-                Bytes.EMPTY,
-                () -> queries.page(new RowSummaryQuery.Request(partition, bucket, after, pageSize)));
+                partition,
+                () -> queries.page(
+                        new RowSummaryQuery.Request(partition, selection, limit, unsettled.settledUpTo(partition))));
+    }
+
+    @Override
+    public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+        return scan(partition, () -> queries.readRange(new KeyRange(partition, from, limit)));
+    }
+
+    /** A logged row gets its position only when it is moved, so a later call settles it. */
+    @Override
+    public Future<Long> settle(int partition, long position) {
+        requireOwn(partition);
+        return unlessFailed(() -> unsettled.settle(partition, position));
     }
 
     @Override
     public Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
-        return scan(
-                List.of(partition),
-                Bytes.EMPTY,
-                () -> queries.expiries(new ExpiryQuery.Request(partition, prefixes, limit)));
+        return scan(partition, () -> queries.expiries(new ExpiryQuery.Request(partition, prefixes, limit)));
     }
 
     @Override
@@ -209,6 +220,10 @@ public final class PostgresStore implements ReplicaStorage {
         ListQuery.Request request = new ListQuery.Request(
                 partitions, prefix, after, limit, partitionLimit, valueBytes > 0, valueBytes, expiryCutoff);
         return scan(partitions, prefix, () -> queries.list(request));
+    }
+
+    private <T> Future<T> scan(int partition, Supplier<Future<T>> query) {
+        return scan(List.of(partition), Bytes.EMPTY, query);
     }
 
     /** A scan reads only the table {@code rows}, so its part of the log must be moved there first. */

@@ -33,19 +33,15 @@ final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
 
     @Override
     public String sql() {
-        return Fence.READ_GUARD
-                + """
-                select i.at, coalesce(%s, false), %s
+        return Fence.READ_GUARD + """
+                select i.at, coalesce(%1$s, false), r.state, case when %1$s then null else r.value end
                 from f cross join unnest($3::int[], $4::bytea[]) with ordinality as i(partition, key, at)
                   left join partitions p on p.partition = i.partition
                   left join lateral (
-                    select * from rows r
+                    select r.state, r.value from rows r
                     where r.partition = i.partition and r.fill = coalesce(p.fill, 0) and r.key = i.key
                     offset 0
-                  ) r on true""".formatted(
-                                IS_DEFERRED,
-                                RowColumns.COLUMNS.replace(
-                                        "r.value,", "case when " + IS_DEFERRED + " then null else r.value end,"));
+                  ) r on true""".formatted(IS_DEFERRED);
     }
 
     @Override
@@ -71,8 +67,8 @@ final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
             int at = row.getInteger(0) - 1;
             if (row.getBoolean(1)) {
                 deferred.set(at);
-            } else {
-                rows.set(at, RowColumns.row(row, 2));
+            } else if (row.getValue(2) != null) {
+                rows.set(at, Optional.of(RowColumns.row(row, 2)));
             }
         }
         List<Found> results = new ArrayList<>(requests.size());

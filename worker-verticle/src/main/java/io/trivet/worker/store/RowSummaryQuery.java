@@ -1,66 +1,90 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.data.Bytes;
-import io.vertx.core.buffer.Buffer;
+import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RowStamp;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
-/** Reads one page of a partition's keys with their stamps, for a leader's background scans. */
-final class RowSummaryQuery implements FencedQuery<RowSummaryQuery.Request, ReplicaResponse.KeyPage> {
-    /**
-     * @param bucket negative for all buckets
-     */
-    record Request(int partition, int bucket, Bytes after, int limit) {}
+/** Reads one page of a partition's keys with their stamps. There is one query for each kind of {@link KeySelection}. */
+record RowSummaryQuery(String sql) implements FencedQuery<RowSummaryQuery.Request, KeyPage> {
+    private static final String SUMMARIES =
+            "select r.key, r.ballot, r.step, r.value is null, r.due_at from rows r where " + RowColumns.IN_PARTITION;
 
-    @Override
-    public String sql() {
-        return Fence.READ_GUARD + """
-                select k.* from f left join lateral (
-                  select r.key, r.ballot, r.step, r.value is null as tombstone, r.expires_at, r.written_at,
-                    coalesce(octet_length(r.value), 0) as size
-                  from rows r
-                  where r.partition = $3 and r.fill = coalesce((select fill from partitions where partition = $3), 0)
-                    and r.key >= $4 and ($5::int < 0 or r.bucket = $5)
-                  order by r.key limit $6
-                ) k on true
-                order by k.key""";
+    /** Reads both tables of {@link UnsettledKeys} in one snapshot, because entries move between them. */
+    private static final String ENTRIES = """
+            , e as (
+              select w.keys[at] as key from written_keys w, unnest(array_positions(w.partitions, $3)) as at
+              where w.lane = $1 and w.position > $6
+              union all select key from unsettled where partition = $3 and position > $6
+            )
+            """;
+
+    private static final String UNSETTLED_ROWS = """
+            select r.* from (select distinct key from e where key >= $4 order by key) u,
+              lateral (%s and r.key = u.key offset 0) r
+            order by u.key""".formatted(SUMMARIES);
+
+    private static final String ALL_ROWS = SUMMARIES + " and r.key >= $4 order by r.key";
+    private static final String DUE_ROWS =
+            SUMMARIES + " and (r.due_at, r.key) >= ($6, $4) and r.due_at <= $7 order by r.due_at, r.key";
+
+    static final RowSummaryQuery ALL = page("", ALL_ROWS, "false", "k.key");
+    static final RowSummaryQuery DUE = page("", DUE_ROWS, "false", "k.due_at, k.key");
+    static final RowSummaryQuery UNSETTLED =
+            page(ENTRIES, UNSETTLED_ROWS, "exists (select from e where key is null)", "k.key");
+
+    /** @param settled the position up to which the partition is settled */
+    record Request(int partition, KeySelection selection, int limit, long settled) {}
+
+    private static RowSummaryQuery page(String with, String rows, String allUnsettled, String order) {
+        String page = "select k.*, %s from f left join lateral (%s limit $5::int + 1) k on true order by %s";
+        return new RowSummaryQuery(Fence.READ_GUARD + with + page.formatted(allUnsettled, rows, order));
+    }
+
+    static RowSummaryQuery of(KeySelection selection) {
+        if (selection instanceof KeySelection.Due) {
+            return DUE;
+        }
+        return selection instanceof KeySelection.Unsettled ? UNSETTLED : ALL;
     }
 
     @Override
     public void bind(List<Request> requests, Tuple parameters) {
         Request request = requests.get(0);
-        parameters
-                .addValue(request.partition)
-                .addValue(Buffer.buffer(successor(request.after)))
-                .addValue(request.bucket)
-                .addValue(request.limit + 1L);
-    }
-
-    /** Returns the smallest key above {@code after}. An empty argument starts at the purge watermark's empty key. */
-    static byte[] successor(Bytes after) {
-        return after.isEmpty() ? after.array() : Arrays.copyOf(after.array(), after.length() + 1);
+        new KeyRange(request.partition, request.selection.from(), request.limit).addTo(parameters);
+        if (request.selection instanceof KeySelection.Due due) {
+            parameters.addValue(due.fromMillis()).addValue(due.until());
+        } else if (request.selection instanceof KeySelection.Unsettled) {
+            parameters.addValue(request.settled);
+        }
     }
 
     @Override
-    public List<ReplicaResponse.KeyPage> results(List<Request> requests, RowSet<Row> found) {
-        int limit = requests.get(0).limit;
-        List<ReplicaResponse.RowSummary> keys = new ArrayList<>(found.size());
-        for (Row row : found) {
-            if (row.getValue(0) != null && keys.size() < limit) {
-                keys.add(new ReplicaResponse.RowSummary(
-                        RowColumns.bytes(row, 0),
-                        RowColumns.stamp(row, 1),
-                        row.getBoolean(3),
-                        RowColumns.expiry(row, 4),
-                        row.getLong(5),
-                        row.getInteger(6)));
-            }
+    public List<KeyPage> results(List<Request> requests, RowSet<Row> found) {
+        if (found.iterator().next().getBoolean(5)) {
+            return List.of(KeyPage.ALL_UNSETTLED);
         }
-        return List.of(new ReplicaResponse.KeyPage(keys, found.size() > limit));
+        int limit = requests.get(0).limit;
+        List<ReplicaResponse.RowSummary> keys = found.stream()
+                .filter(row -> row.getValue(0) != null)
+                .limit(limit)
+                .map(RowSummaryQuery::summary)
+                .toList();
+        return List.of(new KeyPage(keys, found.size() > limit));
+    }
+
+    private static ReplicaResponse.RowSummary summary(Row row) {
+        return new ReplicaResponse.RowSummary(
+                RowColumns.bytes(row, 0),
+                new RowStamp(new Ballot(row.getLong(1)), row.getLong(2)),
+                row.getBoolean(3),
+                Objects.requireNonNullElse(row.getLong(4), KeyState.NEVER));
     }
 }

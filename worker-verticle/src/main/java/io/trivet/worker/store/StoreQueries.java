@@ -8,7 +8,6 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
-import io.vertx.sqlclient.PreparedStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,62 +21,73 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Runs all read queries of a store. Client operations wait for fence checks and row reads, so these have their own
- * connection. Slow scans of whole partitions use a second connection.
+ * Runs all queries of a store on three connections. Client operations wait for fence checks and row reads, so these
+ * have the first. Lists and the moves that they wait for have the second. Background scans have the third.
  */
 final class StoreQueries {
     private static final Fence.Check FENCE = new Fence.Check();
     private static final ReadQuery READ = new ReadQuery();
-    private static final DigestQuery DIGESTS = new DigestQuery();
-    private static final RowSummaryQuery PAGE = new RowSummaryQuery();
     private static final ExpiryQuery EXPIRIES = new ExpiryQuery();
     private static final ListQuery LIST = new ListQuery();
     private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
+    private static final DigestQuery DIGEST = new DigestQuery();
+    private static final RowRangeQuery RANGE = new RowRangeQuery();
+    private static final UnsettledKeys.Sort SORT = new UnsettledKeys.Sort();
+    private static final UnsettledKeys.Collapse COLLAPSE = new UnsettledKeys.Collapse();
 
     static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql());
-
-    static final List<String> SCAN_STATEMENTS = Stream.concat(
-                    Stream.of(DIGESTS.sql(), PAGE.sql(), EXPIRIES.sql(), LIST.sql(), LOAD_STATES.sql()),
-                    LogTable.STATEMENTS.stream())
+    static final List<String> LIST_STATEMENTS = Stream.concat(
+                    Stream.of(EXPIRIES.sql(), LIST.sql(), LOAD_STATES.sql()), LogTable.STATEMENTS.stream())
             .toList();
+    static final List<String> SCAN_STATEMENTS = List.of(
+            DIGEST.sql(),
+            RANGE.sql(),
+            RowSummaryQuery.ALL.sql(),
+            RowSummaryQuery.UNSETTLED.sql(),
+            RowSummaryQuery.DUE.sql(),
+            SORT.sql(),
+            COLLAPSE.sql());
 
     private static final int UNBATCHED = 1;
     private static final int MAX_KEYS_PER_READ = 256;
-    /** A scan may have to read a whole partition from a slow disk. */
+
+    /** Each row of a page may come from another place of a slow disk. */
     private static final int SCAN_TIMEOUT_FACTOR = 6;
 
+    private final StoreContext context;
+    private final Consumer<StoreException> onFailure;
+    private final List<QueryQueue<?, ?>> queues = new ArrayList<>();
     private final QueryQueue<Integer, Integer> fenceChecks;
     private final QueryQueue<ReadQuery.Keys, ReadQuery.Found> reads;
-    private final QueryQueue<Integer, List<Long>> digests;
-    private final QueryQueue<RowSummaryQuery.Request, ReplicaResponse.KeyPage> pages;
     private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
     private final QueryQueue<ListQuery.Request, ListPage> lists;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
     private final QueryQueue<Supplier<Future<Void>>, Integer> tasks;
+    private final QueryQueue<KeyRange, ReplicaResponse.RangeDigest> digests;
+    private final QueryQueue<KeyRange, ReplicaResponse.RowPage> ranges;
+    private final QueryQueue<RowSummaryQuery.Request, ReplicaResponse.KeyPage> pages;
+    private final QueryQueue<UnsettledKeys.Sort.Request, Long> sorts;
+    private final QueryQueue<UnsettledKeys.Collapse.Request, Integer> collapses;
 
-    StoreQueries(
-            Map<String, PreparedStatement> preparedReads,
-            Map<String, PreparedStatement> preparedScans,
-            Fence fence,
-            StoreContext context,
-            Consumer<StoreException> onFailure) {
-        FencedQuery.Executor reader = new FencedQuery.Executor(preparedReads, fence);
-        FencedQuery.Executor scanner = new FencedQuery.Executor(preparedScans, fence);
-        int timeoutSeconds = context.settings().responseTimeoutSeconds();
-        fenceChecks = queue(reader.of(FENCE), Integer.MAX_VALUE, request -> 0, timeoutSeconds, context, onFailure);
+    StoreQueries(LaneConnector.Connected connected, StoreContext context, Consumer<StoreException> onFailure) {
+        this.context = context;
+        this.onFailure = onFailure;
+        FencedQuery.Executor reader = new FencedQuery.Executor(connected.reads(), connected.fence());
+        FencedQuery.Executor lister = new FencedQuery.Executor(connected.lists(), connected.fence());
+        FencedQuery.Executor scanner = new FencedQuery.Executor(connected.scans(), connected.fence());
+        fenceChecks = queue(reader.of(FENCE), Integer.MAX_VALUE, request -> 0, 1);
         reads = queue(
-                reader.of(READ),
-                MAX_KEYS_PER_READ,
-                request -> request.keys().size(),
-                timeoutSeconds,
-                context,
-                onFailure);
-        digests = scanQueue(scanner.of(DIGESTS), context, onFailure);
-        pages = scanQueue(scanner.of(PAGE), context, onFailure);
-        expiries = scanQueue(scanner.of(EXPIRIES), context, onFailure);
-        lists = scanQueue(scanner.of(LIST), context, onFailure);
-        stateLoads = scanQueue(scanner.of(LOAD_STATES), context, onFailure);
-        tasks = scanQueue(one -> run(one.get(0), context.scheduler()), context, onFailure);
+                reader.of(READ), MAX_KEYS_PER_READ, request -> request.keys().size(), 1);
+        expiries = scanQueue(lister.of(EXPIRIES));
+        lists = scanQueue(lister.of(LIST));
+        stateLoads = scanQueue(lister.of(LOAD_STATES));
+        tasks = scanQueue(one -> run(one.get(0), context.scheduler()));
+        digests = scanQueue(scanner.of(DIGEST));
+        ranges = scanQueue(scanner.of(RANGE));
+        pages = scanQueue(
+                one -> scanner.of(RowSummaryQuery.of(one.get(0).selection())).apply(one));
+        sorts = scanQueue(scanner.of(SORT));
+        collapses = scanQueue(scanner.of(COLLAPSE));
     }
 
     /** Waits for the end of the turn, because many tasks that have nothing to do would overflow the stack. */
@@ -87,24 +97,21 @@ final class StoreQueries {
                 .map(List.of(FencedQuery.NO_ARGUMENT));
     }
 
-    private static <Q, A> QueryQueue<Q, A> scanQueue(
-            Function<List<Q>, Future<List<A>>> query, StoreContext context, Consumer<StoreException> onFailure) {
-        int timeoutSeconds = context.settings().responseTimeoutSeconds() * SCAN_TIMEOUT_FACTOR;
-        return queue(query, UNBATCHED, request -> 1, timeoutSeconds, context, onFailure);
+    private <Q, A> QueryQueue<Q, A> scanQueue(Function<List<Q>, Future<List<A>>> query) {
+        return queue(query, UNBATCHED, request -> 1, SCAN_TIMEOUT_FACTOR);
     }
 
-    private static <Q, A> QueryQueue<Q, A> queue(
-            Function<List<Q>, Future<List<A>>> query,
-            int maxWeight,
-            ToIntFunction<Q> weight,
-            int timeoutSeconds,
-            StoreContext context,
-            Consumer<StoreException> onFailure) {
+    private <Q, A> QueryQueue<Q, A> queue(
+            Function<List<Q>, Future<List<A>>> query, int maxWeight, ToIntFunction<Q> weight, int timeoutFactor) {
+        int timeoutSeconds = context.settings().responseTimeoutSeconds() * timeoutFactor;
         PostgresResponseTimeout timeout = new PostgresResponseTimeout(
                 context.scheduler(), timeoutSeconds, () -> onFailure.accept(StoreException.timedOut(timeoutSeconds)));
         StatementPacer pacer =
                 new StatementPacer(context.scheduler(), context.settings().maxBatchDelayMillis());
-        return new QueryQueue<>(context.scheduler(), pacer, maxWeight, weight, query, timeout, onFailure);
+        QueryQueue<Q, A> queue =
+                new QueryQueue<>(context.scheduler(), pacer, maxWeight, weight, query, timeout, onFailure);
+        queues.add(queue);
+        return queue;
     }
 
     Future<Void> checkFence() {
@@ -134,13 +141,9 @@ final class StoreQueries {
                 });
     }
 
-    /** Runs tasks that use the connection for scans, one at a time. A failure closes the store. */
-    Future<Void> runBetweenScans(Supplier<Future<Void>> task) {
+    /** Runs tasks that use the connection for lists, one at a time. A failure closes the store. */
+    Future<Void> runBetweenLists(Supplier<Future<Void>> task) {
         return tasks.submit(task).mapEmpty();
-    }
-
-    Future<List<Long>> digests(int partition) {
-        return digests.submit(partition);
     }
 
     Future<ReplicaResponse.KeyPage> page(RowSummaryQuery.Request request) {
@@ -172,8 +175,23 @@ final class StoreQueries {
         });
     }
 
+    Future<ReplicaResponse.RangeDigest> digest(KeyRange range) {
+        return digests.submit(range);
+    }
+
+    Future<ReplicaResponse.RowPage> readRange(KeyRange range) {
+        return ranges.submit(range);
+    }
+
+    Future<Long> sort(UnsettledKeys.Sort.Request request) {
+        return sorts.submit(request);
+    }
+
+    void collapse(UnsettledKeys.Collapse.Request request) {
+        collapses.submit(request);
+    }
+
     void failAll(StoreException cause) {
-        List.of(fenceChecks, reads, digests, pages, expiries, lists, stateLoads, tasks)
-                .forEach(queue -> queue.failAll(cause));
+        queues.forEach(queue -> queue.failAll(cause));
     }
 }

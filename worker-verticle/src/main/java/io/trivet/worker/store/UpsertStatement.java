@@ -17,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Stores the rows, promises and configs of a batch of writes in one atomic statement. A row replaces the stored row
@@ -30,13 +32,13 @@ final class UpsertStatement implements FencedStatement {
     private static final String UPSERT_ROWS = RowColumns.Parameters.upsert(4);
 
     private static final String APPEND =
-            ", l as (insert into log select $1, f.beat, $21::bytea from f where $21 is not null returning 1)";
+            ", l as (insert into log select $1, f.beat, $15::bytea from f where $15 is not null returning 1)";
 
     private static final String UPSERT_STATES = """
             , m as (
               insert into partitions
               select i.partition, i.fill, i.promised, i.session, i.epoch, i.voters::int[], i.next::int[]
-              from f, unnest($22::int[], $23::int[], $24::bigint[], $25::bigint[], $26::int[], $27::text[], $28::text[])
+              from f, unnest($16::int[], $17::int[], $18::bigint[], $19::bigint[], $20::int[], $21::text[], $22::text[])
                 as i(partition, fill, promised, session, epoch, voters, next)
               on conflict (partition) do update set
                 fill = excluded.fill, promised = excluded.promised, session = excluded.session,
@@ -48,7 +50,7 @@ final class UpsertStatement implements FencedStatement {
 
             select f.beat, c.stored, %s as others,
               case when c.stored < cardinality($4::int[])
-                then passed_over($4::int[], $5::int[], $6::bytea[], $8::bigint[], $9::bigint[]) end as passed_over
+                then passed_over($4::int[], $5::int[], $11::bytea[], $6::bigint[], $7::bigint[]) end as passed_over
             from f, (select count(*) as stored from r) as c""";
 
     /** Each part of a statement has a setup cost, so the common cases have their own SQL. */
@@ -69,6 +71,9 @@ final class UpsertStatement implements FencedStatement {
     /** Covers the fixed-size columns and one or two recent operations. */
     private static final int ROW_OVERHEAD_BYTES = 150;
 
+    /** Only a sync has larger writes. Its replica is usually new, so all its rows are unsettled anyway. */
+    private static final int BULK_ROWS = 100;
+
     private static final int VALUES_PER_SKIPPED_ROW = 4;
     private static final Long[] NONE = {};
 
@@ -80,6 +85,7 @@ final class UpsertStatement implements FencedStatement {
     private final List<Candidate> unsent = new ArrayList<>();
     private final TreeMap<Integer, AcceptorStateTable.PartitionState> changedStates = new TreeMap<>();
 
+    private final Set<Integer> allUnsettled = new TreeSet<>();
     private final List<PendingWrite> writes = new ArrayList<>();
     private RowLog.Append append;
     private long bytes;
@@ -102,6 +108,10 @@ final class UpsertStatement implements FencedStatement {
 
     Future<CommitResult> add(ReplicaStorage.Write write) {
         int partition = write.partition();
+        if (write.rows().size() > BULK_ROWS
+                || write.unsettlesAll(acceptorStates.get(partition).acceptorState())) {
+            allUnsettled.add(partition);
+        }
         AcceptorStateTable.PartitionState state = acceptorStates.apply(write);
         if (write.acceptorState().isPresent() || write.clearRows()) {
             changedStates.put(partition, state);
@@ -160,7 +170,7 @@ final class UpsertStatement implements FencedStatement {
             upserted.sort(Comparator.comparing(candidate -> candidate.key));
             RowColumns.Parameters arrays = new RowColumns.Parameters(upserted.size());
             upserted.forEach(candidate -> candidate.setDigest(arrays.add(candidate.key, candidate.row)));
-            arrays.addTo(parameters);
+            arrays.addTo(parameters, allUnsettled);
         }
         if (!append.record().isEmpty() || !changedStates.isEmpty()) {
             parameters.addValue(

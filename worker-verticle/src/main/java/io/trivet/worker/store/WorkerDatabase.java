@@ -30,7 +30,7 @@ public final class WorkerDatabase {
     private static final long START_TIMEOUT_SECONDS = 60;
     private static final String SIZE = """
             select case when reltuples < 10000
-                then (select count(*) from (select from rows where value is not null limit 20000) few)
+                then (select count(*) from (select from entries where not deleted and partition >= 0 limit 20000) few)
                 else reltuples::bigint end as rows,
               pg_total_relation_size(oid) + pg_total_relation_size('log') as bytes
             from pg_class where oid = 'rows'::regclass""";

@@ -24,7 +24,6 @@ import java.util.UUID;
  * locked first, as in every write statement, to avoid deadlocks.
  */
 final class WorkerStartupTransaction {
-
     private static final String LANE_COMMITS = "select beat from fences where lane < $1 order by lane";
 
     private static final String ALL_COMMITS = "select lane, beat from fences";
@@ -66,8 +65,10 @@ final class WorkerStartupTransaction {
      */
     Future<Void> recoverLogs() {
         return FutureSequence.forEach(
-                commitCounts.keySet(),
-                lane -> new LogTable(lane, connection::preparedQuery).recover(commitCounts.get(lane)));
+                        commitCounts.keySet(),
+                        lane -> new LogTable(lane, connection::preparedQuery).recover(commitCounts.get(lane)))
+                .compose(recovered -> run(UnsettledKeys.SORT_ALL))
+                .mapEmpty();
     }
 
     private Future<WorkerDatabase.StartState> read(Optional<ClusterMap> map) {

@@ -45,49 +45,68 @@ create table partitions (
   next int[]
 ) with (fillfactor = 50, vacuum_truncate = off);
 
--- One row for each key; a null value is a tombstone. There is no second index and indexed columns never change, so an
--- update touches no index while its page has room.
+-- One row for each key; a null value is a tombstone. state has the whole row except its value; see RowColumns.java. The
+-- other columns repeat the fields that SQL needs. due_at is a value's expiry, or the time of a tombstone's last change.
+-- Unless due_at changes, an update touches no index while its page has room.
 create table rows (
   partition int not null,
   fill int not null,
-  key bytea not null,
-  bucket smallint not null,
   ballot bigint not null,
   step bigint not null,
-  etag_ballot bigint not null,
-  etag_step bigint not null,
   version bigint not null,
-  value bytea,
-  content_type bytea,
-  expires_at bigint,
-  written_at bigint not null,
-  clock bigint not null,
-  other_clocks text,
-  recent bytea not null,
   digest bigint not null,
+  due_at bigint,
+  key bytea not null,
+  state bytea not null,
+  value bytea,
   primary key (partition, fill, key)
-) with (fillfactor = 85, vacuum_truncate = off, toast.vacuum_truncate = off, autovacuum_vacuum_scale_factor = 0.1);
+) with (fillfactor = 90, vacuum_truncate = off, toast.vacuum_truncate = off, autovacuum_vacuum_scale_factor = 0.1);
 
--- Compressing values costs more than it saves. Recent operations are read with every row, so they stay inline.
-alter table rows alter column value set storage external;
-alter table rows alter column recent set storage main;
+create index rows_due on rows (partition, fill, due_at, key) where due_at is not null;
+
+-- Compressing values costs more than it saves. The state is read with every row, so it stays inline.
+alter table rows alter column value set storage external, alter column state set storage main;
+
+-- The keys of each recent statement, in one record; see UnsettledKeys.java. A null key stands for all keys of its
+-- partition, and a negative partition for no key.
+create sequence positions;
+
+create table written_keys (
+  lane int not null,
+  position bigint not null default nextval('positions'),
+  partitions int[] not null,
+  keys bytea[] not null,
+  primary key (lane, position)
+) with (toast_tuple_target = 8160, vacuum_truncate = off, toast.vacuum_truncate = off);
+
+alter table written_keys
+  alter column partitions set storage external, alter column partitions set statistics 0,
+  alter column keys set storage external, alter column keys set statistics 0;
+
+-- The entries of written_keys that were not settled in time.
+create table unsettled (
+  position bigint not null,
+  partition int not null,
+  key bytea
+) with (vacuum_truncate = off);
+
+create index on unsettled (partition);
 
 -- No query plan depends on statistics for these columns, and collecting them costs about a CPU second each time.
 alter table rows
-  alter column bucket set statistics 0,
   alter column ballot set statistics 0,
   alter column step set statistics 0,
-  alter column etag_ballot set statistics 0,
-  alter column etag_step set statistics 0,
   alter column version set statistics 0,
-  alter column value set statistics 0,
-  alter column content_type set statistics 0,
-  alter column expires_at set statistics 0,
-  alter column written_at set statistics 0,
-  alter column clock set statistics 0,
-  alter column other_clocks set statistics 0,
-  alter column recent set statistics 0,
-  alter column digest set statistics 0;
+  alter column digest set statistics 0,
+  alter column state set statistics 0,
+  alter column value set statistics 0;
+
+-- PostgreSQL samples 300 rows for each unit of the highest target. The default of 100 would read 30,000 pages.
+alter table rows
+  alter column partition set statistics 5,
+  alter column fill set statistics 5,
+  alter column due_at set statistics 5,
+  alter column key set statistics 5;
 
 -- The newest rows of frequently written keys, until they are moved into the table "rows"; see RowLog.java. Each commit
 -- appends at most one record, which is numbered with the lane's commit count.
@@ -141,12 +160,9 @@ select
   readable(r.value) as value,
   r.value is null as deleted,
   octet_length(r.value) as bytes,
-  readable(r.content_type) as content_type,
   r.version,
   stamp(r.ballot, r.step) as stamp,
-  stamp(r.etag_ballot, r.etag_step) as etag,
-  moment(r.written_at) as written_at,
-  moment(r.expires_at) as expires_at,
+  case when r.value is not null then moment(r.due_at) end as expires_at,
   r.key as key_bytes,
   r.value as value_bytes
 from rows r left join partitions p using (partition)

@@ -6,6 +6,7 @@ import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.worker.store.StoreException.Kind;
 import java.io.IOException;
@@ -39,7 +40,7 @@ class DamagedDatabaseIT {
             }
             server.start();
             StoreException failure =
-                    StoreTestLoop.failure(database.start().connect().digests(P));
+                    StoreTestLoop.failure(database.start().connect().digest(P, Bytes.EMPTY, 1_000));
             assertEquals(Kind.DAMAGED, failure.kind());
             assertTrue(failure.getMessage().contains("the database is damaged: "), failure.getMessage());
             database.close();

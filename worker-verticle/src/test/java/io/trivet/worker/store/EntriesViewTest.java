@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.TestRows;
 import io.vertx.sqlclient.Row;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,13 +40,11 @@ class EntriesViewTest {
         Row row = entry(entryOf("schlüssel", "wert"));
         assertEquals("schlüssel", row.getString("key"));
         assertEquals("wert", row.getString("value"));
-        assertEquals("text/plain", row.getString("content_type"));
+
         assertEquals(4, row.getInteger("partition"));
         assertEquals(7, row.getLong("version"));
         assertEquals(stamp(1, 1).toString(), row.getString("stamp"));
-        assertEquals(
-                Instant.ofEpochMilli(1_700_000_000_001L),
-                row.getOffsetDateTime("written_at").toInstant());
+
         assertNull(row.getOffsetDateTime("expires_at"));
     }
 
@@ -66,6 +63,8 @@ class EntriesViewTest {
 
     @Test
     void showsTombstones() {
-        assertTrue(entry(tombstone("a", 1, 1)).getBoolean("deleted"));
+        Row row = entry(tombstone("a", 1, 1));
+        assertTrue(row.getBoolean("deleted"));
+        assertNull(row.getOffsetDateTime("expires_at"));
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
@@ -29,13 +30,23 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     @Override
-    public Future<List<Long>> digests(int partition) {
-        return loop.onLoop(() -> store.digests(partition));
+    public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+        return loop.onLoop(() -> store.digest(partition, from, limit));
     }
 
     @Override
-    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-        return loop.onLoop(() -> store.listKeys(partition, bucket, after, limit));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
+        return loop.onLoop(() -> store.listKeys(partition, selection, limit));
+    }
+
+    @Override
+    public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+        return loop.onLoop(() -> store.readRange(partition, from, limit));
+    }
+
+    @Override
+    public Future<Long> settle(int partition, long position) {
+        return loop.onLoop(() -> store.settle(partition, position));
     }
 
     @Override

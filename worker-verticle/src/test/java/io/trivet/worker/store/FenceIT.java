@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
@@ -52,8 +53,10 @@ class FenceIT {
         assertFenced(ReplicaStorage::recover);
         assertFenced(store -> store.read(P, List.of()));
         assertFenced(store -> store.read(P, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
-        assertFenced(store -> store.digests(P));
-        assertFenced(store -> store.listKeys(P, -1, Bytes.EMPTY, 10));
+        assertFenced(store -> store.digest(P, Bytes.EMPTY, 1_000));
+        assertFenced(store -> store.listKeys(P, new KeySelection.All(Bytes.EMPTY), 10));
+        assertFenced(store -> store.listKeys(P, new KeySelection.Unsettled(Bytes.EMPTY), 10));
+        assertFenced(store -> store.readRange(P, Bytes.EMPTY, 10));
         assertFenced(store -> store.list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 10));
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.data.Bytes;
 import io.trivet.fixture.Waits;
@@ -125,7 +126,11 @@ class PostgresOutageIT {
         server.unpause();
         EventLoopStore again = database.start().connect();
         int rows = database.keys().size();
-        assertEquals(rows, await(again.listKeys(P, -1, Bytes.EMPTY, 10)).keys().size());
+        assertEquals(
+                rows,
+                await(again.listKeys(P, new KeySelection.All(Bytes.EMPTY), 10))
+                        .keys()
+                        .size());
         await(again.commit(write(P, entry("b", 1, 1, "v"))));
         assertEquals(rows + 1, database.keys().size(), "the old store committed nothing later");
     }

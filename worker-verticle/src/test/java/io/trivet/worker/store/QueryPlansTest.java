@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.pgclient.PgConnection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,17 +61,25 @@ class QueryPlansTest {
 
     /** With these statistics, the planner expects so few rows that it would rather fetch and sort all of them. */
     @Test
-    void aPageOfAListDoesNotReadTheRestOfItsPartitions(TestDatabase database) {
+    void aPageDoesNotReadTheRestOfItsPartitions(TestDatabase database) {
         database.start();
         database.sql("""
-                insert into rows
-                select n % 96, 0, n::text::bytea, 0, 1, 1, 1, 1, 1, repeat('x', 100)::bytea, '', null, 1, 1, null, '', 1
+                insert into rows select n % 96, 0, 1, 1, 1, 1, null, n::text::bytea, '', repeat('x', 100)::bytea
                 from generate_series(1, 80000) as n""");
         database.sql("analyze rows");
+        PgConnection session = database.session(PostgresConnections.SESSION_SETTINGS);
 
-        String plan = plan(database.session(PostgresConnections.SESSION_SETTINGS), database, new ListQuery().sql());
-
-        assertTrue(plan.contains("Index Scan using rows_pkey on rows"), plan);
+        Map.of(
+                        new ListQuery().sql(),
+                        "rows_pkey",
+                        RowSummaryQuery.ALL.sql(),
+                        "rows_pkey",
+                        RowSummaryQuery.DUE.sql(),
+                        "rows_due")
+                .forEach((sql, index) -> {
+                    String plan = plan(session, database, sql);
+                    assertTrue(plan.contains("Index Scan using " + index + " on rows"), plan);
+                });
     }
 
     @Test
@@ -80,6 +89,7 @@ class QueryPlansTest {
         assertAll(Stream.of(
                         LaneConnector.COMMIT_STATEMENTS,
                         StoreQueries.READ_STATEMENTS,
+                        StoreQueries.LIST_STATEMENTS,
                         StoreQueries.SCAN_STATEMENTS,
                         inFunctions(database))
                 .flatMap(List::stream)

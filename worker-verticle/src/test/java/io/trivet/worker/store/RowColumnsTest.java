@@ -60,7 +60,7 @@ class RowColumnsTest {
         assertEquals(List.of(RowStatus.STORED), commit(entries), "stored");
         assertEquals(row, await(store.read(P, List.of(key))).get(0).orElseThrow());
         assertEquals(List.of(RowStatus.STORED), commit(entries), "storing the same row again succeeds");
-        long digest = await(store.digests(P)).get(RowDigest.bucket(key));
+        long digest = await(store.digest(P, key, 1)).digest();
         assertEquals(RowDigest.of(key, row, 0), digest);
     }
 

@@ -3,6 +3,7 @@ package io.trivet.worker.store;
 import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(SharedPostgresExtension.class)
 class RowLogModelIT {
-
     private static final int P = 0;
     private static final List<Bytes> KEYS =
             IntStream.range(0, 8).mapToObj(i -> Bytes.utf8("k" + i)).toList();
@@ -59,7 +59,8 @@ class RowLogModelIT {
                                 .filter(model::containsKey)
                                 .map(key -> ReplicaResponse.RowSummary.of(key, model.get(key)))
                                 .toList(),
-                        await(store.listKeys(P, -1, Bytes.EMPTY, 100)).keys());
+                        await(store.listKeys(P, new KeySelection.All(Bytes.EMPTY), 100))
+                                .keys());
             }
         }
     }
@@ -74,7 +75,7 @@ class RowLogModelIT {
         if (choice < 6 && model.containsKey(key)) {
             return store.commit(Write.removal(P, key, model.remove(key).stamp()));
         }
-        return choice < 16 ? store.digests(P) : write(key);
+        return choice < 16 ? store.digest(P, Bytes.EMPTY, 1_000) : write(key);
     }
 
     private Future<?> write(Bytes key) {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -248,11 +249,7 @@ class WorkerDatabaseIT {
             await(store.commit(write(P, entry("a", 1, 1, "v"))));
             EventLoopStore next = database.start(plain).connect();
             StoreTestLoop.failure(store.checkFence());
-            assertEquals(
-                    1,
-                    await(next.digests(P)).stream()
-                            .filter(bucket -> bucket != 0)
-                            .count());
+            assertEquals(1, await(next.readRange(P, Bytes.EMPTY, 10)).rows().size());
         } finally {
             database.sql("drop database plain with (force)");
             database.sql("drop role plain");

@@ -3,6 +3,7 @@ package io.trivet.transport.message;
 import static io.trivet.core.data.ByteReader.malformed;
 import static io.trivet.core.data.ByteReader.require;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
@@ -23,6 +24,15 @@ public final class ReplicaMessageCodec {
     private static final int DIGEST = 5;
     private static final int LIST_KEYS = 6;
     private static final int PROBE_LEADER = 7;
+    private static final int READ_RANGE = 8;
+    private static final int SETTLE = 9;
+
+    private static final int MAX_PAGE_ROWS = 10_000;
+
+    // Selections of keys
+    private static final int ALL = 0;
+    private static final int UNSETTLED = 1;
+    private static final int DUE = 2;
 
     private static final int MIN_PARTITION_BALLOT_BYTES = 1 + Long.BYTES;
 
@@ -34,12 +44,14 @@ public final class ReplicaMessageCodec {
     private static final int ROWS = 4;
     private static final int CONFIRMED = 5;
     private static final int PURGED = 6;
-    private static final int DIGESTS = 7;
+    private static final int RANGE_DIGEST = 7;
     private static final int KEY_PAGE = 8;
     private static final int LEADING = 9;
     private static final int NOT_LEADING = 10;
+    private static final int ROW_PAGE = 11;
+    private static final int POSITION = 12;
 
-    private static final int MIN_ROW_SUMMARY_BYTES = 13;
+    private static final int MIN_ROW_SUMMARY_BYTES = 12;
 
     private ReplicaMessageCodec() {}
 
@@ -79,13 +91,25 @@ public final class ReplicaMessageCodec {
             out.writeByte(LIST_KEYS);
             out.writePartition(list.partition());
             out.writeBallot(list.ballot());
-            out.writeVarint(list.bucket() + 1);
-            out.writeBytes(list.after());
+            writeSelection(out, list.selection());
             out.writeVarint(list.limit());
         } else if (request instanceof ReplicaRequest.Digest digest) {
             out.writeByte(DIGEST);
             out.writePartition(digest.partition());
             out.writeBallot(digest.ballot());
+            out.writeBytes(digest.from());
+            out.writeVarint(digest.limit());
+        } else if (request instanceof ReplicaRequest.ReadRange range) {
+            out.writeByte(READ_RANGE);
+            out.writePartition(range.partition());
+            out.writeBallot(range.ballot());
+            out.writeBytes(range.from());
+            out.writeVarint(range.limit());
+        } else if (request instanceof ReplicaRequest.Settle settle) {
+            out.writeByte(SETTLE);
+            out.writePartition(settle.partition());
+            out.writeBallot(settle.ballot());
+            out.writeVarint(settle.position());
         } else if (request instanceof ReplicaRequest.Purge purge) {
             out.writeByte(PURGE);
             out.writePartition(purge.partition());
@@ -110,16 +134,42 @@ public final class ReplicaMessageCodec {
                         partition, in.readBallot(), in.readList(1 + RowCodec.MIN_BYTES, RowCodec::readEntry));
             case READ -> new ReplicaRequest.Read(partition, in.readBallot(), in.readList(1, ByteReader::readBytes));
             case PURGE -> new ReplicaRequest.Purge(partition, in.readBallot(), in.readBytes(), in.readStamp());
-            case DIGEST -> new ReplicaRequest.Digest(partition, in.readBallot());
-            case LIST_KEYS ->
-                new ReplicaRequest.ListKeys(
-                        partition,
-                        in.readBallot(),
-                        in.readVarint(Integer.MAX_VALUE) - 1,
-                        in.readBytes(),
-                        in.readVarint(Integer.MAX_VALUE));
+            case DIGEST -> new ReplicaRequest.Digest(partition, in.readBallot(), in.readBytes(), readLimit(in));
+            case LIST_KEYS -> new ReplicaRequest.ListKeys(partition, in.readBallot(), readSelection(in), readLimit(in));
+            case READ_RANGE -> new ReplicaRequest.ReadRange(partition, in.readBallot(), in.readBytes(), readLimit(in));
+            case SETTLE -> new ReplicaRequest.Settle(partition, in.readBallot(), in.readVarint());
             case PROBE_LEADER -> new ReplicaRequest.ProbeLeader(partition, in.readBoolean());
             default -> throw malformed("unknown replica request type");
+        };
+    }
+
+    private static int readLimit(ByteReader in) {
+        int limit = in.readVarint(MAX_PAGE_ROWS);
+        require(limit > 0, "a page without rows");
+        return limit;
+    }
+
+    private static void writeSelection(ByteWriter out, KeySelection selection) {
+        if (selection instanceof KeySelection.All all) {
+            out.writeByte(ALL);
+            out.writeBytes(all.from());
+        } else if (selection instanceof KeySelection.Unsettled unsettled) {
+            out.writeByte(UNSETTLED);
+            out.writeBytes(unsettled.from());
+        } else if (selection instanceof KeySelection.Due due) {
+            out.writeByte(DUE);
+            out.writeVarint(due.until());
+            out.writeVarint(due.fromMillis());
+            out.writeBytes(due.from());
+        }
+    }
+
+    private static KeySelection readSelection(ByteReader in) {
+        return switch (in.readByte()) {
+            case ALL -> new KeySelection.All(in.readBytes());
+            case UNSETTLED -> new KeySelection.Unsettled(in.readBytes());
+            case DUE -> new KeySelection.Due(in.readVarint(), in.readVarint(), in.readBytes());
+            default -> throw malformed("unknown selection of keys");
         };
     }
 
@@ -172,9 +222,17 @@ public final class ReplicaMessageCodec {
     }
 
     private static void writeMaintenanceResponse(ByteWriter out, ReplicaResponse response) {
-        if (response instanceof ReplicaResponse.Digests digests) {
-            out.writeByte(DIGESTS);
-            out.writeList(digests.buckets(), ByteWriter::writeFixed);
+        if (response instanceof ReplicaResponse.RangeDigest range) {
+            out.writeByte(RANGE_DIGEST);
+            out.writeFixed(range.digest());
+            out.writeOptional(range.last(), ByteWriter::writeBytes);
+        } else if (response instanceof ReplicaResponse.RowPage page) {
+            out.writeByte(ROW_PAGE);
+            out.writeList(page.rows(), RowCodec::writeEntry);
+            out.writeBoolean(page.hasMore());
+        } else if (response instanceof ReplicaResponse.Position next) {
+            out.writeByte(POSITION);
+            out.writeVarint(next.position());
         } else if (response instanceof ReplicaResponse.KeyPage page) {
             out.writeByte(KEY_PAGE);
             out.writeList(page.keys(), ReplicaMessageCodec::writeRowSummary);
@@ -193,7 +251,11 @@ public final class ReplicaMessageCodec {
             case ROWS -> new ReplicaResponse.Rows(in.readList(1, each -> each.readOptional(RowCodec::read)));
             case CONFIRMED -> new ReplicaResponse.Confirmed(readPartitionBallots(in));
             case PURGED -> new ReplicaResponse.Purged();
-            case DIGESTS -> new ReplicaResponse.Digests(in.readList(Long.BYTES, ByteReader::readFixedLong));
+            case RANGE_DIGEST ->
+                new ReplicaResponse.RangeDigest(in.readFixedLong(), in.readOptional(ByteReader::readBytes));
+            case ROW_PAGE ->
+                new ReplicaResponse.RowPage(in.readList(1 + RowCodec.MIN_BYTES, RowCodec::readEntry), in.readBoolean());
+            case POSITION -> new ReplicaResponse.Position(in.readVarint());
             case KEY_PAGE ->
                 new ReplicaResponse.KeyPage(
                         in.readList(MIN_ROW_SUMMARY_BYTES, ReplicaMessageCodec::readRowSummary), in.readBoolean());
@@ -207,18 +269,10 @@ public final class ReplicaMessageCodec {
         out.writeBytes(summary.key());
         out.writeStamp(summary.stamp());
         out.writeBoolean(summary.tombstone());
-        out.writeExpiry(summary.expiresAt());
-        out.writeVarint(summary.writtenAt());
-        out.writeVarint(summary.size());
+        out.writeExpiry(summary.dueAt());
     }
 
     private static RowSummary readRowSummary(ByteReader in) {
-        return new RowSummary(
-                in.readBytes(),
-                in.readStamp(),
-                in.readBoolean(),
-                in.readExpiry(),
-                in.readVarint(),
-                in.readVarint(Integer.MAX_VALUE));
+        return new RowSummary(in.readBytes(), in.readStamp(), in.readBoolean(), in.readExpiry());
     }
 }

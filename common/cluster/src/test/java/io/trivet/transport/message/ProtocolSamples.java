@@ -1,5 +1,6 @@
 package io.trivet.transport.message;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
@@ -8,8 +9,10 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import io.trivet.core.data.Row;
 import io.trivet.core.data.RowSamples;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,8 +31,10 @@ public class ProtocolSamples extends RowSamples {
                         Stream.concat(Stream.of(partitionBallot()), listOf(3, this::partitionBallot).stream())
                                 .toList()),
                 () -> new ReplicaRequest.Purge(partition(), ballot(), bytes(), stamp()),
-                () -> new ReplicaRequest.Digest(partition(), ballot()),
-                () -> new ReplicaRequest.ListKeys(partition(), ballot(), random.nextInt(257) - 1, bytes(), natural()),
+                () -> new ReplicaRequest.Digest(partition(), ballot(), bytes(), limit()),
+                () -> new ReplicaRequest.ReadRange(partition(), ballot(), bytes(), limit()),
+                () -> new ReplicaRequest.Settle(partition(), ballot(), number()),
+                () -> new ReplicaRequest.ListKeys(partition(), ballot(), selection(), limit()),
                 () -> new ReplicaRequest.ProbeLeader(partition(), random.nextBoolean()));
     }
 
@@ -42,7 +47,10 @@ public class ProtocolSamples extends RowSamples {
                 () -> new ReplicaResponse.Rows(listOf(4, () -> optional(this::row))),
                 () -> new ReplicaResponse.Confirmed(listOf(3, this::partitionBallot)),
                 ReplicaResponse.Purged::new,
-                () -> new ReplicaResponse.Digests(listOf(20, random::nextLong)),
+                () -> new ReplicaResponse.RangeDigest(
+                        random.nextLong(), Optional.of(bytes()).filter(last -> random.nextBoolean())),
+                () -> new ReplicaResponse.RowPage(listOf(3, () -> new Row.Entry(bytes(), row())), random.nextBoolean()),
+                () -> new ReplicaResponse.Position(number()),
                 () -> new ReplicaResponse.KeyPage(listOf(4, this::rowSummary), random.nextBoolean()),
                 () -> new ReplicaResponse.Leading(ballot()),
                 ReplicaResponse.NotLeading::new);
@@ -53,7 +61,18 @@ public class ProtocolSamples extends RowSamples {
     }
 
     private RowSummary rowSummary() {
-        return new RowSummary(bytes(), stamp(), random.nextBoolean(), number(), number(), natural());
+        return new RowSummary(bytes(), stamp(), random.nextBoolean(), number());
+    }
+
+    private KeySelection selection() {
+        return oneOf(List.of(
+                () -> new KeySelection.All(bytes()),
+                () -> new KeySelection.Unsettled(bytes()),
+                () -> new KeySelection.Due(number(), number(), bytes())));
+    }
+
+    private int limit() {
+        return 1 + random.nextInt(5_000);
     }
 
     /** The deadline is 0 because it is not encoded. */

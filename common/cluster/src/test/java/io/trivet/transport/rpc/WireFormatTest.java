@@ -19,7 +19,7 @@ class WireFormatTest {
     @Test
     void batchesKeepTheirBytes() {
         assertHash(
-                "4fe3e9eba748a394",
+                "ece68b744f511361",
                 Stream.generate(() -> MessageBatchCodecTest.encode(samples.batch(8)))
                         .limit(1_000));
     }

@@ -34,6 +34,14 @@ public record KeyState(
         return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent);
     }
 
+    /** Replaces the bytes of a value, and keeps its media type. A tombstone stays as it is. */
+    public KeyState withValueBytes(Bytes bytes) {
+        return content instanceof Content.Value value
+                ? new KeyState(
+                        new Content.Value(bytes, value.mediaType()), etag, version, expiresAt, writtenAt, clock, recent)
+                : this;
+    }
+
     public KeyState withoutRecentOperations() {
         return withRecentOperations(RecentOperations.NONE);
     }
@@ -49,6 +57,11 @@ public record KeyState(
 
     public boolean isPresent() {
         return content.isValue();
+    }
+
+    /** Returns when a value expires, or when a tombstone's grace period starts. Sweeps ignore the row until then. */
+    public long dueAt() {
+        return isPresent() ? expiresAt : writtenAt;
     }
 
     public boolean isExpired(long wallClockMillis) {

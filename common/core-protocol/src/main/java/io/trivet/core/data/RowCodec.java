@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Encodes rows for messages, the key cache and the log, and their recent operations for PostgreSQL.
+ * Encodes rows for messages, the key cache and PostgreSQL.
  *
  * <p>A row starts with a byte of flags. The flags mark fields that have their usual value and are omitted.
  */
@@ -25,9 +25,6 @@ public final class RowCodec {
     private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | LOCAL_CLOCK | GENERAL_CLOCK;
 
     // Recent operations
-    /** The first byte of the stored form. It lets a later release read the data of an earlier one. */
-    private static final int RECENT_FORMAT = 1;
-
     /** The index is the code that databases store. Only append to this list. */
     private static final List<Kind> REPLY_KINDS = List.of(
             Kind.CREATED,
@@ -159,23 +156,6 @@ public final class RowCodec {
     }
 
     // ---------------------------------------------------------------- recent operations
-
-    /** Encodes recent operations on their own, for their column in PostgreSQL. */
-    public static byte[] encodeRecentOperations(RecentOperations recent) {
-        ByteWriter out = new ByteWriter(FIXED_FIELD_BYTES + recent.operations().encodedLength());
-        out.writeByte(RECENT_FORMAT);
-        writeRecent(out, recent);
-        return out.toByteArray();
-    }
-
-    /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
-    public static RecentOperations decodeRecentOperations(byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        require(in.readByte() == RECENT_FORMAT, "unknown format of recent operations");
-        RecentOperations recent = readRecent(in);
-        in.requireEnd();
-        return recent;
-    }
 
     private static void writeRecent(ByteWriter out, RecentOperations recent) {
         boolean dropped = !recent.newestDroppedId().equals(OperationId.NONE);

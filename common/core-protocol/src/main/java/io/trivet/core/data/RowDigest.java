@@ -1,35 +1,22 @@
 package io.trivet.core.data;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 
 /**
- * A 64-bit hash of a key and its whole row. Replicas compare the XOR of these hashes per bucket to find missing or
- * damaged rows.
+ * A 64-bit hash of a key and its whole row. Replicas compare the XOR of these hashes over a range of keys to find
+ * missing or damaged rows.
  *
- * <p>Digests are stored and compared across versions, so this function must never change. If you add a field to {@link
- * KeyState}, leave it out of the hash while it has its default value.
+ * <p>Digests are stored and compared across versions, so this function must never change. If you add a field to
+ * {@link KeyState}, leave it out of the hash while it has its default value.
  */
 public final class RowDigest {
-    /** Buckets per partition. The low bits of a key's hash select the bucket; the high bits select the partition. */
-    public static final int BUCKETS = 256;
-
     private static final long PRIME_1 = 0x9E3779B185EBCA87L;
     private static final long PRIME_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long PRIME_3 = 0x165667B19E3779F9L;
     private static final long PRIME_4 = 0x85EBCA77C2B2AE63L;
 
     private RowDigest() {}
-
-    public static int bucket(Bytes key) {
-        return (int) KeyHash.hash(key.array()) & (BUCKETS - 1);
-    }
-
-    /** A partition with an empty bucket is unlikely to have more than about 1,500 rows. */
-    public static boolean coversFewRows(List<Long> buckets) {
-        return buckets.contains(0L);
-    }
 
     public static long of(Bytes key, Row row, long seed) {
         KeyState state = row.state();

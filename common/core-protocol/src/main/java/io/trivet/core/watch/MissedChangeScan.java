@@ -1,6 +1,8 @@
 package io.trivet.core.watch;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
@@ -47,27 +49,23 @@ final class MissedChangeScan {
         // List the dirty keys first. Otherwise a key stored during the scan could be missed in both places.
         List<Bytes> dirtyKeys = leader.cache().dirtyKeys();
         return readAll(dirtyKeys)
-                .compose(done -> scanFrom(Bytes.EMPTY))
+                .compose(done -> FutureSequence.repeat(new KeySelection.All(Bytes.EMPTY), this::scan))
                 .compose(read -> leader.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
                 .map(watermark -> exceedsLimit() || mayHaveMissedPurge(PurgeWatermark.of(watermark))
                         ? Optional.empty()
                         : Optional.of(List.copyOf(found.values())));
     }
 
-    private Future<Void> scanFrom(Bytes after) {
+    /** Returns the selection of the next page. */
+    private Future<Optional<KeySelection.All>> scan(KeySelection.All selection) {
         if (exceedsLimit()) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(Optional.empty());
         }
-        return replicas.handle(new ReplicaRequest.ListKeys(
-                        partition, leader.ballot(), ReplicaRequest.ListKeys.ALL_BUCKETS, after, PAGE_SIZE))
+        return replicas.handle(new ReplicaRequest.ListKeys(partition, leader.ballot(), selection, PAGE_SIZE))
                 .compose(response -> response instanceof ReplicaResponse.KeyPage page
                         ? readAll(page)
-                                .compose(done -> page.hasMore() ? scanFrom(lastKey(page)) : Future.succeededFuture())
+                                .map(page.hasMore() ? Optional.of(selection.after(page.last())) : Optional.empty())
                         : Future.failedFuture("the leadership ended during the scan for missed changes"));
-    }
-
-    private static Bytes lastKey(ReplicaResponse.KeyPage page) {
-        return page.keys().get(page.keys().size() - 1).key();
     }
 
     private Future<Void> readAll(ReplicaResponse.KeyPage page) {

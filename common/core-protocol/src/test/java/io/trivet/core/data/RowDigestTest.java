@@ -28,12 +28,6 @@ class RowDigestTest {
     }
 
     @Test
-    void bucketsAreStable() {
-        assertEquals(0x99, RowDigest.bucket(Bytes.EMPTY), "the lowest byte of XXH64 of nothing");
-        assertEquals(52, RowDigest.bucket(KEY));
-    }
-
-    @Test
     void everyFieldCounts() {
         KeyState s = ROW.state();
         VectorClock clock = new VectorClock(Map.of("local", 1L, "far", 1L));
@@ -120,17 +114,6 @@ class RowDigestTest {
             flipped += Long.bitCount(withVersion(0) ^ withVersion(1L << bit));
         }
         assertEquals(Long.SIZE / 2.0, (double) flipped / Long.SIZE, 3);
-    }
-
-    @Test
-    void bucketsAreFilledEvenly() {
-        int[] counts = new int[RowDigest.BUCKETS];
-        for (int i = 0; i < 100 * counts.length; i++) {
-            counts[RowDigest.bucket(Bytes.utf8("user:" + i))]++;
-        }
-        for (int count : counts) {
-            assertEquals(100, count, 50);
-        }
     }
 
     private static String hex(long digest) {

@@ -1,6 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
@@ -184,6 +185,28 @@ public final class Invariants {
                 && !known.get().state().etag().isAbove(purged.get(register));
         if (resurrected) {
             report("invariant 5: " + name(partition, key) + " " + known.get() + " reappeared after a purge");
+        }
+    }
+
+    /** Invariant 10: a settled row is on all voters, unless they have newer rows, or a newer row is chosen. */
+    void onSettled(int worker, int partition, InMemoryRows stored) {
+        PartitionConfig config = configs.get(partition)
+                .get(stored.acceptorState(partition).promised().epoch());
+        for (Row.Entry entry : stored.settledRows(partition)) {
+            Register register = new Register(partition, entry.key());
+            RowStamp stamp = entry.row().stamp();
+            boolean replaced = isPurged(register, entry.row())
+                    || newestChosenRow(partition, entry.key())
+                            .filter(chosen -> chosen.stamp().isAbove(stamp))
+                            .isPresent();
+            WorkerSet lacking = rows.get(register).values().stream()
+                    .filter(sent -> !stamp.isAbove(sent.row.stamp()))
+                    .map(sent -> sent.stored)
+                    .reduce(config.voters(), WorkerSet::minus);
+            if (!replaced && !lacking.isEmpty()) {
+                report("invariant 10: worker " + worker + " has settled " + name(partition, entry.key()) + " "
+                        + entry.row() + ", which " + lacking + " lack");
+            }
         }
     }
 

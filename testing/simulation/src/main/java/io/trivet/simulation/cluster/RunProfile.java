@@ -75,7 +75,10 @@ public record RunProfile(
         long grace = kind == Kind.REJOIN || random.oneIn(2) ? random.between(0, 60) : 100_000;
         ConsensusSettings.Retention retention = new ConsensusSettings.Retention(60_000, 3_600_000, grace);
         int maintenanceMillis = kind == Kind.REJOIN ? random.between(20, 60) : random.between(20, 200);
-        ConsensusSettings.Maintenance maintenance = ConsensusSettings.Maintenance.withoutCooldown(maintenanceMillis);
+        // Frequent scrubs would hide a row that was settled too early.
+        ConsensusSettings.Cooldown scrubs = new ConsensusSettings.Cooldown(random.oneIn(4) ? 0 : 1_000, 1_500);
+        ConsensusSettings.Maintenance maintenance =
+                new ConsensusSettings.Maintenance(maintenanceMillis, 0, scrubs, new ConsensusSettings.Cooldown(0, 0));
         ConsensusSettings.Times times =
                 new ConsensusSettings.Times(random.between(15, 40), 200, 6, 300, 2_500, 50, maintenance, retention);
         int ids = random.oneIn(3) ? random.between(1, 3) : random.between(4, 16);
@@ -86,7 +89,7 @@ public record RunProfile(
         return new ConsensusSettings(
                 times,
                 new ConsensusSettings.Limits(
-                        ids, cachedKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, 4, page));
+                        ids, cachedKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, random.between(1, 4), page));
     }
 
     /** Runs that purge tombstones need their sweeps, and a sweep would hide a late expiry. */
@@ -99,8 +102,8 @@ public record RunProfile(
         ConsensusSettings.Maintenance pace = old.maintenance();
         ConsensusSettings.Maintenance rare = new ConsensusSettings.Maintenance(
                 pace.intervalMillis(),
-                pace.firstComparisons(),
-                pace.comparisons(),
+                pace.settleMillis(),
+                pace.scrubs(),
                 new ConsensusSettings.Cooldown(600_000, 600_000));
         ConsensusSettings.Times times = new ConsensusSettings.Times(
                 old.resendMillis(),

@@ -33,6 +33,7 @@ final class SimWorker {
             cluster.counters().wipes += write.clearRows() ? 1 : 0;
             cluster.invariants().onCommit(number, write, result);
         });
+        database.onSettle(partition -> cluster.invariants().onSettled(number, partition, database.rows()));
     }
 
     /** Starts a new process. An existing process keeps running until it notices that it was replaced. */

@@ -84,7 +84,10 @@ final class LeaderMutants {
             Mutant.of(
                     "S1: a sync continues under the next ballot",
                     Scenario.PAUSED_SYNC,
-                    in("JoiningReplicaSync").replace("copyChunk(proposer,", "copyChunk(leader.proposer(),")),
+                    in("JoiningReplicaSync")
+                            .replace("copyPage(proposer,", "copyPage(leader.proposer(),")
+                            .andIn("ScanThrottle")
+                            .replace("proposer.hasEnded()", "false")),
             Mutant.of(
                     "F13: a purge does not raise the watermark",
                     in("TombstonePurge")

@@ -6,6 +6,7 @@ import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
 import static io.trivet.simulation.scenario.ScriptedCluster.E;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -16,6 +17,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Scripted schedules for bugs that random schedules reach too rarely. */
@@ -24,6 +26,7 @@ public enum Scenario {
     LATE_PROMISES(Scenario::latePromises),
     PACKED_ROW(Scenario::packedRow),
     PAUSED_SYNC(Scenario::pausedSync),
+    SETTLED_ORPHAN(Scenario::settledOrphan),
     REPLACED_PROCESS(Scenario::replacedProcess),
     ACCEPT_BEFORE_PREPARE(Scenario::acceptBeforePrepare),
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
@@ -97,9 +100,13 @@ public enum Scenario {
         ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
         cluster.lead(A);
         cluster.worker(A).put("k", "old");
+        cluster.worker(A).get("k");
         cluster.run(50);
         for (int i = 0; i <= cluster.settings().limits().cachedKeys(); i++) {
+            // The second use ends the key's probation.
             cluster.worker(A).get("other" + i);
+            cluster.worker(A).get("other" + i);
+            cluster.run(5);
         }
         cluster.run(50);
         Future<OperationResponse> written = writeUnnoticedByA(cluster);
@@ -119,28 +126,31 @@ public enum Scenario {
     }
 
     /**
-     * A copies two partitions to D. D is slow, so A pauses after the first of two large rows. Meanwhile C becomes
-     * leader and overwrites the second row on C and A only, so the write is not chosen. A then renews its ballot. It
-     * must not continue the old sync, which would copy C's unchosen row to D.
+     * A copies two partitions to D. D does not answer for the second, so the first waits after one page. Meanwhile C
+     * becomes leader and overwrites a row of the next page on C and A only, so the write is not chosen. A then renews
+     * its ballot. It must not continue the old sync, which would copy C's unchosen row to D.
      */
     private static Optional<String> pausedSync() {
         ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
-        String large = "v".repeat(200 << 10);
+        String large = "v".repeat(ReplicaResponse.RowPage.MAX_BYTES);
         cluster.lead(A);
         cluster.worker(A).put("first", large);
         cluster.worker(A).put("second", large);
         cluster.worker(A).put(1, "other", "v");
         cluster.run(50);
-        cluster.hold(message -> message.from() == D && message.isResponse(ReplicaResponse.Accepted.class));
+        Predicate<ScriptedCluster.Message> stuck = message -> message.to() == D
+                && message.request().partition() == 1
+                && message.isRequest(ReplicaRequest.Accept.class);
+        cluster.drop(stuck);
         cluster.changeBoth(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
-        cluster.release();
-        cluster.drop(
-                message -> message.from() == C && message.to() != A && message.isRequest(ReplicaRequest.Accept.class));
+
+        cluster.drop(stuck.or(
+                message -> message.from() == C && message.to() != A && message.isRequest(ReplicaRequest.Accept.class)));
         cluster.lead(C);
         cluster.worker(C).put("second", "new");
         cluster.run(10);
         cluster.change(cluster.config().withNextEpoch(), A, A);
-        cluster.run(1_000);
+        cluster.run(3_000);
         return cluster.violation();
     }
 
@@ -286,5 +296,34 @@ public enum Scenario {
 
     private static boolean isOld(int worker) {
         return worker == B || worker == C;
+    }
+
+    /**
+     * A has compared its rows with B. Unnoticed by A, B becomes leader and stores a write that is never chosen. A
+     * renews its ballot, and must compare again before it settles. Otherwise B would later take that write for chosen.
+     */
+    private static Optional<String> settledOrphan() {
+        Cooldown never = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
+        ScriptedCluster cluster = new ScriptedCluster(new Maintenance(20, 0, never, never));
+        cluster.lead(A);
+        cluster.worker(A).put("k", "old");
+        cluster.run(500);
+
+        cluster.drop(ScriptedCluster.isolate(A).or(message -> message.isRequest(ReplicaRequest.Accept.class)));
+        cluster.lead(B);
+        cluster.worker(B).put("k", "unchosen");
+        cluster.run(10);
+        cluster.drop(ScriptedCluster.isolate(B));
+        cluster.change(cluster.config().withNextEpoch(), A, A, C);
+        cluster.worker(B).replica().resign("the script says so");
+        cluster.drop(message -> false);
+        cluster.run(2_000);
+
+        cluster.lead(B);
+        Future<OperationResponse> read = cluster.worker(B).get("k");
+        cluster.run(50);
+        return ScriptedWorker.valueOf(read)
+                .filter("unchosen"::equals)
+                .map(value -> "a read returned an unchosen write");
     }
 }

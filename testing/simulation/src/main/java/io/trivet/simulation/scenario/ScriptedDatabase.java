@@ -1,5 +1,6 @@
 package io.trivet.simulation.scenario;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
@@ -67,13 +68,23 @@ final class ScriptedDatabase {
         }
 
         @Override
-        public Future<List<Long>> digests(int partition) {
-            return fenced(() -> rows.digests(partition));
+        public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+            return fenced(() -> rows.digest(partition, from, limit));
         }
 
         @Override
-        public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-            return fenced(() -> rows.listKeys(partition, bucket, after, limit));
+        public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
+            return fenced(() -> rows.listKeys(partition, selection, limit));
+        }
+
+        @Override
+        public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+            return fenced(() -> rows.readRange(partition, from, limit));
+        }
+
+        @Override
+        public Future<Long> settle(int partition, long position) {
+            return fenced(() -> rows.settle(partition, position));
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.trivet.fixture.VirtualTime;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
 
 /** Holds the durable state of one simulated worker. */
 public final class SimDatabase {
@@ -18,6 +19,7 @@ public final class SimDatabase {
     private long stalledUntil;
     private long refusesUntil;
     private int generation;
+    private IntConsumer onSettle = partition -> {};
     private BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> onCommit = (write, committed) -> {};
 
     public SimDatabase(VirtualTime time, UUID identity) {
@@ -47,6 +49,17 @@ public final class SimDatabase {
         node.commits++;
         onCommit.accept(write, committed);
         return committed;
+    }
+
+    /** Sets a listener that gets the partition whenever rows have been settled. */
+    public void onSettle(IntConsumer listener) {
+        onSettle = listener;
+    }
+
+    long settle(int partition, long position) {
+        long next = rows.settle(partition, position);
+        onSettle.accept(partition);
+        return next;
     }
 
     /** Commits like a faulty store that replaces even newer rows. */

@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
@@ -78,13 +79,23 @@ public final class SimStore implements ReplicaStorage {
     }
 
     @Override
-    public Future<List<Long>> digests(int partition) {
-        return query(partition, database -> database.rows().digests(partition));
+    public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+        return query(partition, database -> database.rows().digest(partition, from, limit));
     }
 
     @Override
-    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-        return query(partition, database -> database.rows().listKeys(partition, bucket, after, limit));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
+        return query(partition, database -> database.rows().listKeys(partition, selection, limit));
+    }
+
+    @Override
+    public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+        return query(partition, database -> database.rows().readRange(partition, from, limit));
+    }
+
+    @Override
+    public Future<Long> settle(int partition, long position) {
+        return query(partition, database -> database.settle(partition, position));
     }
 
     @Override

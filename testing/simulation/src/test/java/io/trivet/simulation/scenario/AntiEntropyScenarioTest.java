@@ -19,14 +19,13 @@ import org.junit.jupiter.api.Test;
 /** Tests which replicas leader A compares its rows with, while C is unreachable and after C returns. */
 class AntiEntropyScenarioTest {
     private static final Cooldown NEVER_AGAIN = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
-    private static final Cooldown NONE = new Cooldown(0, 0);
 
     private final Set<Integer> compared = new TreeSet<>();
 
     private void isolateC(ScriptedCluster cluster, boolean isolated) {
         compared.clear();
         cluster.drop(message -> {
-            if (message.isRequest(ReplicaRequest.Digest.class)) {
+            if (message.isRequest(ReplicaRequest.Digest.class) || message.isRequest(ReplicaRequest.ListKeys.class)) {
                 compared.add(message.to());
             }
             return isolated && ScriptedCluster.isolate(C).test(message);
@@ -50,7 +49,7 @@ class AntiEntropyScenarioTest {
     @Test
     void aReturningReplicaIsComparedAtOnce() {
         ScriptedCluster cluster = new ScriptedCluster(
-                new Maintenance(ScriptedCluster.MAINTENANCE_PAUSE_MILLIS, NONE, NEVER_AGAIN, NEVER_AGAIN));
+                new Maintenance(ScriptedCluster.MAINTENANCE_PAUSE_MILLIS, 0, NEVER_AGAIN, NEVER_AGAIN));
         isolateC(cluster, true);
         cluster.lead(A);
         cluster.run(5_000);
@@ -67,7 +66,7 @@ class AntiEntropyScenarioTest {
     /** A probes C under the old config. The probe fails, and the next pass must start without the usual pause. */
     @Test
     void aReplicaChangeDoesNotWaitForTheRunningPass() {
-        ScriptedCluster cluster = new ScriptedCluster(new Maintenance(10_000, NONE, NEVER_AGAIN, NEVER_AGAIN));
+        ScriptedCluster cluster = new ScriptedCluster(new Maintenance(10_000, 0, NEVER_AGAIN, NEVER_AGAIN));
         cluster.lead(A);
         cluster.worker(A).put("k", "v");
         cluster.run(100);

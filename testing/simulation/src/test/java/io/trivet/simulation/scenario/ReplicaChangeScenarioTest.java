@@ -29,7 +29,7 @@ class ReplicaChangeScenarioTest {
         }
         cluster.run(300);
         cluster.drop(message -> {
-            if (message.isRequest(ReplicaRequest.Digest.class)
+            if (message.isRequest(ReplicaRequest.ListKeys.class)
                     && !cluster.worker(B).hasSynced()) {
                 compared.add(message.to());
             }

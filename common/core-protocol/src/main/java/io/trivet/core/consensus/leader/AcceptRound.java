@@ -26,6 +26,8 @@ final class AcceptRound {
     private Scheduler.Cancellable timer = () -> {};
     private boolean storedLocally;
     private boolean missesRecorded;
+    private boolean ended;
+    private int settlementRound;
 
     AcceptRound(Leader leader, KeyQueue queue, Row row) {
         this.leader = leader;
@@ -37,6 +39,7 @@ final class AcceptRound {
     Future<Void> start(String reason) {
         leader.env().listener().onProposed(proposer.partition(), queue.key(), row, reason);
         leader.sentKeys().add(queue.key());
+        settlementRound = leader.settlement().onWriteStarted();
         leader.observers().onSent(queue.key(), row);
         sendToMissing(
                 leader.settings().times().resendMillis(),
@@ -59,7 +62,9 @@ final class AcceptRound {
     private void onTimer(long delayMillis, long deadlineMillis) {
         if (isChosen()) {
             recordMissedWrites();
+            end();
         } else if (proposer.hasEnded()) {
+            end();
             chosen.tryFail(new ConsensusException("the leadership ended before the row was chosen"));
         } else if (leader.nowMillis() >= deadlineMillis) {
             leader.resign("no quorum stored a write in time");
@@ -99,6 +104,14 @@ final class AcceptRound {
         if (stored.size() == proposer.replicas().size()) {
             // The timer would keep every row in memory long enough for the garbage collector to copy it.
             timer.cancel();
+            end();
+        }
+    }
+
+    private void end() {
+        if (!ended) {
+            ended = true;
+            leader.settlement().onWriteEnded(settlementRound);
         }
     }
 

@@ -1,64 +1,82 @@
 package io.trivet.core.consensus.leader;
 
 import io.trivet.core.FutureSequence;
-import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.data.RowDigest;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
-/**
- * Compares one replica with the verified leader by digest, and repairs the keys that differ. A failed comparison is
- * repeated when the replica responds again.
- */
+/** Gives every replica the rows that it lacks: the recorded {@link MissedWrites}, and those that a comparison finds. */
 final class AntiEntropy {
     private final Leader leader;
-    private final Proposer proposer;
-    private final int worker;
-    private long scanMillis;
+    private final MissedWrites missedWrites;
 
-    AntiEntropy(Leader leader, int worker) {
+    AntiEntropy(Leader leader) {
         this.leader = leader;
-        this.proposer = leader.proposer();
-        this.worker = worker;
+        this.missedWrites = leader.missedWrites();
+    }
+
+    /**
+     * Never fails, so that one unavailable replica does not block the other maintenance.
+     *
+     * @return true only if every replica now has all writes that it had missed before this call
+     */
+    Future<Boolean> run() {
+        WorkerSet replicas = leader.proposer().replicas();
+        // A write that started under an earlier config may have recorded a replica that is now removed.
+        missedWrites.retainReplicas(replicas);
+        List<Integer> lagging = replicas.stream()
+                .filter(worker -> missedWrites.hasKeys(worker) || needsComparison(worker))
+                .boxed()
+                .toList();
+        List<Integer> failed = new ArrayList<>();
+        return FutureSequence.forEach(
+                        lagging,
+                        worker -> catchUp(worker).otherwise(cause -> {
+                            leader.reportIfBug(cause);
+                            failed.add(worker);
+                            return null;
+                        }))
+                .map(done -> failed.isEmpty() && replicas.stream().noneMatch(this::needsComparison));
     }
 
     /** Probes first, so that an unavailable replica does not occupy the {@link ScanThrottle}. */
-    Future<Void> run() {
+    private Future<Void> catchUp(int worker) {
         KeyRepair repair = new KeyRepair(leader, worker);
-        Map<Integer, List<Long>> both = new TreeMap<>();
         return repair.probe()
-                .compose(available -> FutureSequence.forEach(
-                        List.of(leader.env().self(), worker),
-                        from -> digests(from).map(response -> {
-                            both.put(from, response.buckets());
-                            return null;
-                        })))
-                .compose(done -> new KeyScanner(leader).forEachDifferingKey(both, repair::repair))
-                .onFailure(cause -> leader.missedWrites().requireComparison(worker));
+                .compose(available -> repairRecordedKeys(repair, worker))
+                .compose(done -> compareIfNeeded(repair, worker));
     }
 
-    private Future<ReplicaResponse.Digests> digests(int from) {
-        long timeoutMillis = leader.settings().times().prepareTimeoutMillis();
-        return leader.lane()
-                .scanThrottle()
-                .submit(
-                        proposer,
-                        false,
-                        () -> timed(RetryingRequest.sendBulkToOne(
-                                        proposer, from, proposer.digestRequest(), timeoutMillis))
-                                .map(ReplicaResponse.Digests.class::cast),
-                        digests -> RowDigest.coversFewRows(digests.buckets()));
+    private Future<Void> repairRecordedKeys(KeyRepair repair, int worker) {
+        Map<Bytes, RowStamp> left = new LinkedHashMap<>(missedWrites.take(worker));
+        return FutureSequence.forEachInBatches(
+                        List.copyOf(left.keySet()), key -> repair.repair(key).onSuccess(done -> left.remove(key)))
+                .onFailure(cause -> left.forEach((key, stamp) -> missedWrites.add(worker, key, stamp)));
     }
 
-    private <T> Future<T> timed(Future<T> scan) {
-        long startMillis = leader.nowMillis();
-        return scan.onComplete(result -> scanMillis += leader.nowMillis() - startMillis);
+    private boolean needsComparison(int worker) {
+        return leader.env().hasAcceptor() && !missedWrites.isCompared(worker);
     }
 
-    /** Returns the time spent on digests, without the time spent waiting for the throttle. */
-    long scanMillis() {
-        return scanMillis;
+    private Future<Void> compareIfNeeded(KeyRepair repair, int worker) {
+        // The ballot may have been renewed during this pass. Only verified rows are a measure for other replicas.
+        boolean verified =
+                leader.isVerified() && !leader.isPaused() && !repair.proposer().hasEnded();
+        if (!needsComparison(worker) || !verified) {
+            return Future.succeededFuture();
+        }
+        missedWrites.markCompared(worker);
+        // The comparison would miss chosen rows that both this replica and the other one lack.
+        return leader.cache()
+                .storeAllLocally()
+                .compose(stored -> worker == leader.env().self()
+                        ? Future.succeededFuture()
+                        : repair.comparison().run())
+                .onFailure(cause -> missedWrites.requireComparison(worker));
     }
 }

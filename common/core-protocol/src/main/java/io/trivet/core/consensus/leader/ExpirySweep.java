@@ -1,8 +1,10 @@
 package io.trivet.core.consensus.leader;
 
 import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.protocol.KeySelection;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -10,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Scans a verified partition, deletes expired values and purges old tombstones. The storage has no index for either.
+ * Deletes the expired values and purges the old tombstones of a verified partition. It reads only these values, and all
+ * tombstones.
  */
 final class ExpirySweep {
     private static final int MAX_DEFERRED = 1_000;
@@ -18,18 +21,56 @@ final class ExpirySweep {
     private final Leader leader;
     private final List<RowSummary> awaitingNewBallot = new ArrayList<>();
     private Optional<Future<Void>> replicaProbe = Optional.empty();
+    private Optional<KeySelection> nextPage = Optional.empty();
+    private long workMillis;
+    private long nextSweepMillis;
     private long nextRenewalMillis;
 
     ExpirySweep(Leader leader) {
         this.leader = leader;
     }
 
-    Future<Void> run() {
-        awaitingNewBallot.clear();
+    /** Handles one page, so that a long sweep does not delay the other maintenance. */
+    Future<Void> runIfDue() {
+        long startMillis = leader.nowMillis();
+        if (startMillis < nextSweepMillis) {
+            return Future.succeededFuture();
+        }
+        if (nextPage.isEmpty()) {
+            awaitingNewBallot.clear();
+            workMillis = 0;
+        }
         replicaProbe = Optional.empty();
-        return new KeyScanner(leader)
-                .forEachPage(leader.env().self(), Bytes.EMPTY, page -> FutureSequence.forEach(page.keys(), this::visit))
-                .compose(done -> shouldRenewBallot() ? renewBallotAndPurge() : Future.succeededFuture());
+        KeySelection due = nextPage.orElseGet(() -> KeySelection.Due.until(leader.wallClockMillis()));
+        return readPage(due)
+                .compose(
+                        page -> FutureSequence.forEach(page.keys(), this::visit).map(page))
+                .compose(page -> {
+                    workMillis += leader.nowMillis() - startMillis;
+                    nextPage = page.hasMore() ? Optional.of(due.after(page.last())) : Optional.empty();
+                    return page.hasMore() ? Future.succeededFuture() : finish();
+                });
+    }
+
+    private Future<ReplicaResponse.KeyPage> readPage(KeySelection due) {
+        Proposer proposer = leader.proposer();
+        ReplicaRequest request = new ReplicaRequest.ListKeys(
+                proposer.partition(),
+                proposer.ballot(),
+                due,
+                leader.settings().limits().pageSize());
+        return RetryingRequest.sendBulkToOne(
+                        proposer,
+                        leader.env().self(),
+                        request,
+                        leader.settings().times().prepareTimeoutMillis())
+                .map(ReplicaResponse.KeyPage.class::cast);
+    }
+
+    private Future<Void> finish() {
+        nextSweepMillis = leader.nowMillis()
+                + leader.settings().times().maintenance().sweeps().millisAfter(workMillis);
+        return shouldRenewBallot() ? renewBallotAndPurge() : Future.succeededFuture();
     }
 
     private Future<Void> visit(RowSummary stored) {
@@ -37,8 +78,7 @@ final class ExpirySweep {
             return Future.succeededFuture();
         }
         if (!stored.tombstone()) {
-            boolean expired = stored.expiresAt() <= leader.wallClockMillis();
-            return expired ? leader.cache().get(stored.key()).expire() : Future.succeededFuture();
+            return leader.cache().get(stored.key()).expire();
         }
         return TombstonePurge.isOldEnough(leader, stored) ? purge(stored) : Future.succeededFuture();
     }
@@ -74,7 +114,7 @@ final class ExpirySweep {
                 .compose(prepared -> FutureSequence.forEach(tombstones, this::purge));
     }
 
-    /** Probes once per sweep and outside the keys' queues, so that an unavailable replica does not block writes. */
+    /** Probes once per page and outside the keys' queues, so that an unavailable replica does not block writes. */
     private Future<Void> probeAllReplicas() {
         if (replicaProbe.isEmpty()) {
             Proposer proposer = leader.proposer();

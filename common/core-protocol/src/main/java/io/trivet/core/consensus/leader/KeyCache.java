@@ -1,11 +1,13 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -20,9 +22,15 @@ import java.util.function.BooleanSupplier;
 /**
  * A leader's LRU cache of keys, each with its {@link KeyQueue}. Evicted rows move to a more compact second level,
  * {@link PackedRows}, before they are dropped.
+ *
+ * <p>A new key is on probation, and is dropped early unless it is used again. Otherwise the keys of a large data set
+ * would displace the hot keys. They would also live long enough to fill the old generation of the heap.
  */
 public final class KeyCache {
     private static final int EVICTION_CANDIDATES = 16;
+
+    /** Keys on probation get the cache's limit divided by this number. A tiny cache has no probation. */
+    private static final int PROBATION_DIVISOR = 16;
 
     private final Leader leader;
     private final Map<Bytes, KeyQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
@@ -30,6 +38,7 @@ public final class KeyCache {
     /** Includes all dirty keys, so that a listing does not have to visit the whole cache. */
     private final Set<KeyQueue> possiblyDirty = new LinkedHashSet<>();
 
+    private final Set<KeyQueue> onProbation = new LinkedHashSet<>();
     private final PackedRows packed;
     private long bytes;
 
@@ -43,34 +52,66 @@ public final class KeyCache {
         if (queue == null) {
             queue = new KeyQueue(leader, key);
             packed.unpack(queue);
+            if (!queue.chosenRow().isKnown() && !leader.lane().cacheBudget().wasDropped(key)) {
+                startProbation(queue);
+            }
             evictIfNeeded(1);
             queues.put(key, queue);
+        } else {
+            onProbation.remove(queue);
         }
         return queue;
+    }
+
+    /** A key that is still busy when its probation ends stays in the cache. */
+    private void startProbation(KeyQueue queue) {
+        int limit = leader.settings().limits().cachedKeys() / PROBATION_DIVISOR;
+        if (limit == 0) {
+            return;
+        }
+        onProbation.add(queue);
+        if (onProbation.size() > limit) {
+            KeyQueue eldest = onProbation.iterator().next();
+            onProbation.remove(eldest);
+            if (mayEvict(eldest)) {
+                queues.remove(eldest.key());
+                onEvicted(eldest);
+                leader.lane().cacheBudget().onDropped(eldest.key());
+            }
+        }
     }
 
     boolean contains(Bytes key) {
         return queues.containsKey(key) || packed.contains(key);
     }
 
-    /**
-     * Evicts only idle keys whose chosen row is stored locally. A verified leader reloads keys from its local replica,
-     * and could otherwise serve a row that was never chosen (F7).
-     */
     private void evictWhile(BooleanSupplier overLimit, int maxCandidates) {
         Iterator<KeyQueue> eldest = queues.values().iterator();
         for (int i = 0; i < maxCandidates && overLimit.getAsBoolean() && eldest.hasNext(); i++) {
             KeyQueue queue = eldest.next();
-            boolean watermark = queue.key().equals(PurgeWatermark.KEY);
-            if (!watermark && queue.isIdle() && queue.chosenRow().isStoredLocally()) {
+            if (mayEvict(queue)) {
                 eldest.remove();
-                if (queue.isMarkedDirty()) {
-                    possiblyDirty.remove(queue);
-                }
-                addBytes(-queue.chosenRow().valueBytes());
+                onEvicted(queue);
                 pack(queue);
             }
         }
+    }
+
+    /**
+     * Only an idle key whose chosen row is stored locally may be evicted. A verified leader reloads keys from its local
+     * replica, and could otherwise serve a row that was never chosen (F7).
+     */
+    private static boolean mayEvict(KeyQueue queue) {
+        boolean watermark = queue.key().equals(PurgeWatermark.KEY);
+        return !watermark && queue.isIdle() && queue.chosenRow().isStoredLocally();
+    }
+
+    private void onEvicted(KeyQueue queue) {
+        if (queue.isMarkedDirty()) {
+            possiblyDirty.remove(queue);
+        }
+        onProbation.remove(queue);
+        addBytes(-queue.chosenRow().valueBytes());
     }
 
     private void evictIfNeeded(int newKeys) {
@@ -107,7 +148,17 @@ public final class KeyCache {
         leader.lane().cacheBudget().addBytes(this, delta);
     }
 
-    List<KeyQueue> notStoredLocally() {
+    /** Makes the local replica store the chosen rows that are only in this cache. */
+    Future<Void> storeAllLocally() {
+        // A key that is stored meanwhile may be evicted. Its queue would then never resume after a pause.
+        return FutureSequence.forEachInBatches(
+                notStoredLocally(),
+                queue -> queue.chosenRow().isStoredLocally()
+                        ? Future.succeededFuture()
+                        : queue.enqueue(queue::ensureStoredLocally));
+    }
+
+    private List<KeyQueue> notStoredLocally() {
         return queues.values().stream()
                 .filter(queue -> !queue.chosenRow().isStoredLocally())
                 .toList();
@@ -172,6 +223,7 @@ public final class KeyCache {
         List<KeyQueue> all = new ArrayList<>(queues.values());
         queues.clear();
         possiblyDirty.clear();
+        onProbation.clear();
         leader.lane().cacheBudget().remove(this, bytes);
         bytes = 0;
         // Packed rows are cached rows too, and another leader may have changed them (R15).

@@ -1,6 +1,8 @@
 package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyHash;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,12 +12,17 @@ import java.util.Set;
  * use cannot be evicted, so loading stops at twice the limit. Packed rows have a separate limit.
  */
 final class KeyCacheBudget {
+    private static final int DROPPED_KEYS = 1 << 16;
+
     private final long maxBytes;
     private final long maxPackedBytes;
     private final Set<KeyCache> caches = new LinkedHashSet<>();
     private long cachedBytes;
     private long reservedBytes;
     private int packingCaches;
+
+    /** The hashes of keys that were recently dropped after their probation. Empty until the first. */
+    private int[] dropped = {};
 
     KeyCacheBudget(ConsensusSettings.Limits limits) {
         this.maxBytes = limits.laneCachedBytes();
@@ -67,6 +74,18 @@ final class KeyCacheBudget {
 
     void release(long bytes) {
         reservedBytes -= bytes;
+    }
+
+    void onDropped(Bytes key) {
+        dropped = dropped.length == 0 ? new int[DROPPED_KEYS] : dropped;
+        long hash = KeyHash.hash(key.array());
+        dropped[(int) hash & DROPPED_KEYS - 1] = (int) (hash >>> Short.SIZE);
+    }
+
+    /** A key that returns this soon is worth caching. The answer is only a hint. */
+    boolean wasDropped(Bytes key) {
+        long hash = KeyHash.hash(key.array());
+        return dropped.length > 0 && dropped[(int) hash & DROPPED_KEYS - 1] == (int) (hash >>> Short.SIZE);
     }
 
     /** The caches that currently have packed rows get equal shares. */

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -32,6 +33,15 @@ final class KeyRepair {
         return RetryingRequest.sendToOne(
                         proposer, worker, confirm, leader.settings().times().prepareTimeoutMillis())
                 .mapEmpty();
+    }
+
+    /** Returns a comparison with the leader's own replica, which repairs each key that differs. */
+    ReplicaComparison comparison() {
+        return new ReplicaComparison(leader, proposer, WorkerSet.of(leader.env().self(), worker), this::repair);
+    }
+
+    Proposer proposer() {
+        return proposer;
     }
 
     Future<Void> repair(Bytes key) {

@@ -32,6 +32,7 @@ public final class Leader {
     private final ReadConfirmation readConfirmation = new ReadConfirmation(this);
     private final MissedWrites missedWrites;
     private final OperationIntake intake = new OperationIntake(this);
+    private final Settlement settlement = new Settlement(this);
     private final LeaderMaintenance maintenance = new LeaderMaintenance(this);
     private final Quiescence quiescence = new Quiescence(this);
     private final SentKeyFilter sentKeys = new SentKeyFilter();
@@ -147,6 +148,8 @@ public final class Leader {
         proposer.end();
         proposer = new Proposer(env(), partition, config, ballot, this::onRefused);
         sentKeys.clear();
+        missedWrites.requireAllComparisons();
+        settlement.onNewBallot();
         return proposer;
     }
 
@@ -296,6 +299,10 @@ public final class Leader {
 
     ReadConfirmation readConfirmation() {
         return readConfirmation;
+    }
+
+    Settlement settlement() {
+        return settlement;
     }
 
     MissedWrites missedWrites() {

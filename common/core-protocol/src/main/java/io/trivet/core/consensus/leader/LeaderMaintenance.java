@@ -2,30 +2,19 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
- * Schedules a leader's background work, one task at a time. In order of priority: {@link FailoverVerification}, {@link
- * JoiningReplicaSync}, repair of {@link MissedWrites}, and then {@link AntiEntropy} or {@link ExpirySweep}.
- *
- * <p>A comparison starts only while the {@link ScanThrottle} is idle. Waiting for the throttle could delay a replica
- * change.
+ * Schedules a leader's background work, one task at a time. In order of priority: {@link FailoverVerification},
+ * {@link JoiningReplicaSync}, {@link AntiEntropy}, and then {@link Settlement}, {@link ExpirySweep} and {@link Scrub}.
  */
 final class LeaderMaintenance {
     private final Leader leader;
     private final JoiningReplicaSync sync;
     private final ExpirySweep sweep;
+    private final Scrub scrub;
     private int passes;
-    private int scans;
-    private int comparisons;
-    private long nextComparisonMillis;
-    private long nextSweepMillis;
     private int latestTimer;
     private boolean running;
     private boolean rerunRequested;
@@ -34,6 +23,7 @@ final class LeaderMaintenance {
         this.leader = leader;
         this.sync = new JoiningReplicaSync(leader);
         this.sweep = new ExpirySweep(leader);
+        this.scrub = new Scrub(leader);
     }
 
     /** Starts the next pass without waiting for the interval. */
@@ -82,16 +72,22 @@ final class LeaderMaintenance {
             return sync.run();
         }
         // A full cache can evict these keys only after they are stored locally (S4).
-        List<KeyQueue> unevictable = leader.cache().isFull() ? leader.cache().notStoredLocally() : List.of();
-        return FutureSequence.forEach(unevictable, queue -> queue.enqueue(queue::ensureStoredLocally))
-                .compose(stored -> maintainReplicas());
+        Future<Void> evictable = leader.cache().isFull() ? leader.cache().storeAllLocally() : Future.succeededFuture();
+        return evictable.compose(stored -> maintainReplicas());
     }
 
     private Future<Void> maintainReplicas() {
         passes++;
-        // A write that started under an earlier config may have recorded a replica that is now removed.
-        leader.missedWrites().retainReplicas(leader.proposer().replicas());
-        return repairMissedWrites().compose(done -> leader.env().hasAcceptor() ? scanIfDue() : repairFromMemory());
+        Proposer proposer = leader.proposer();
+        boolean settlementIsDue = leader.settlement().isDue();
+        return new AntiEntropy(leader).run().compose(upToDate -> {
+            if (!leader.env().hasAcceptor()) {
+                return repairFromMemory();
+            }
+            Future<Void> settled =
+                    settlementIsDue && upToDate ? leader.settlement().run(proposer) : Future.succeededFuture();
+            return settled.compose(done -> sweep.runIfDue()).compose(swept -> scrub.runIfDue());
+        });
     }
 
     /** A controller has no storage to compare. It repairs its cached row on one map voter per pass. */
@@ -101,69 +97,6 @@ final class LeaderMaintenance {
         return repair.probe()
                 .compose(
                         available -> FutureSequence.forEach(leader.cache().all(), queue -> repair.repair(queue.key())));
-    }
-
-    private Future<Void> repairMissedWrites() {
-        return FutureSequence.forEach(leader.missedWrites().workers(), this::repairMissedWrites);
-    }
-
-    /** Never fails, so that one unavailable replica does not block the maintenance of the others. */
-    private Future<Void> repairMissedWrites(int worker) {
-        KeyRepair repair = new KeyRepair(leader, worker);
-        return repair.probe()
-                .compose(available -> repairRecordedKeys(repair, worker))
-                .compose(done -> compareIfNeeded(worker))
-                .onFailure(leader::reportIfBug)
-                .otherwiseEmpty();
-    }
-
-    private Future<Void> repairRecordedKeys(KeyRepair repair, int worker) {
-        Map<Bytes, RowStamp> left = new LinkedHashMap<>(leader.missedWrites().take(worker));
-        return FutureSequence.forEachInBatches(
-                        List.copyOf(left.keySet()), key -> repair.repair(key).onSuccess(done -> left.remove(key)))
-                .onFailure(cause ->
-                        left.forEach((key, stamp) -> leader.missedWrites().add(worker, key, stamp)));
-    }
-
-    private Future<Void> compareIfNeeded(int worker) {
-        return leader.lane().scanThrottle().isIdle() && leader.missedWrites().takeNeedsComparison(worker)
-                ? new AntiEntropy(leader, worker).run()
-                : Future.succeededFuture();
-    }
-
-    /** Alternates between comparing and sweeping. Cooldowns grow with the partition, which bounds the load. */
-    private Future<Void> scanIfDue() {
-        boolean mayCompare = leader.nowMillis() >= nextComparisonMillis
-                && leader.lane().scanThrottle().isIdle();
-        boolean maySweep = leader.nowMillis() >= nextSweepMillis;
-        if (!mayCompare && !maySweep) {
-            return Future.succeededFuture();
-        }
-        scans++;
-        return maySweep && (scans % 2 == 0 || !mayCompare) ? runSweep() : compareNextReplica();
-    }
-
-    private Future<Void> runSweep() {
-        long startMillis = leader.nowMillis();
-        return sweep.run().onSuccess(done -> {
-            long endMillis = leader.nowMillis();
-            nextSweepMillis = endMillis + settings().sweeps().millisAfter(endMillis - startMillis);
-        });
-    }
-
-    private Future<Void> compareNextReplica() {
-        WorkerSet others = leader.proposer().replicas().without(leader.env().self());
-        if (others.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        AntiEntropy comparison = new AntiEntropy(leader, others.get(comparisons++ % others.size()));
-        return comparison.run().onComplete(done -> {
-            // A new leader does not know which writes the replicas missed, so its first comparisons follow quickly.
-            ConsensusSettings.Cooldown cooldown = comparisons <= others.size()
-                    ? settings().firstComparisons()
-                    : settings().comparisons();
-            nextComparisonMillis = leader.nowMillis() + cooldown.millisAfter(comparison.scanMillis());
-        });
     }
 
     private ConsensusSettings.Maintenance settings() {

@@ -4,20 +4,19 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Records the keys that each replica has missed, with the newest missed stamp. A replica that misses too many keys is
- * marked for {@link AntiEntropy}.
+ * Records the keys that each replica has missed, with the newest missed stamp. The record of a replica is complete only
+ * after a comparison under the current ballot, and only until the replica misses too many keys.
  */
 final class MissedWrites {
     private final int maxKeysPerReplica;
     private final Map<Integer, Map<Bytes, RowStamp>> missed = new TreeMap<>();
-    private final Set<Integer> needComparison = new TreeSet<>();
+    private final Set<Integer> compared = new TreeSet<>();
 
     MissedWrites(int maxKeysPerReplica) {
         this.maxKeysPerReplica = maxKeysPerReplica;
@@ -33,7 +32,21 @@ final class MissedWrites {
     }
 
     void requireComparison(int worker) {
-        needComparison.add(worker);
+        compared.remove(worker);
+    }
+
+    /** A leader does not know what the replicas stored or missed under other ballots. */
+    void requireAllComparisons() {
+        compared.clear();
+    }
+
+    /** Call this when the comparison starts, so that writes missed during the comparison can require another one. */
+    void markCompared(int worker) {
+        compared.add(worker);
+    }
+
+    boolean isCompared(int worker) {
+        return compared.contains(worker);
     }
 
     /** Handles a late acknowledgement. The key stays recorded if the replica has also missed a newer row. */
@@ -46,31 +59,19 @@ final class MissedWrites {
 
     void retainReplicas(WorkerSet replicas) {
         missed.keySet().removeIf(worker -> !replicas.contains(worker));
-        needComparison.removeIf(worker -> !replicas.contains(worker));
-    }
-
-    boolean isEmpty() {
-        return missed.isEmpty() && needComparison.isEmpty();
     }
 
     int size() {
         return missed.values().stream().mapToInt(Map::size).sum();
     }
 
-    List<Integer> workers() {
-        Set<Integer> workers = new TreeSet<>(missed.keySet());
-        workers.addAll(needComparison);
-        return List.copyOf(workers);
+    boolean hasKeys(int worker) {
+        return missed.containsKey(worker);
     }
 
     /** Removes and returns the keys that the worker has missed. */
     Map<Bytes, RowStamp> take(int worker) {
         Map<Bytes, RowStamp> keys = missed.remove(worker);
         return keys == null ? Map.of() : keys;
-    }
-
-    /** Clears the worker's mark and returns whether it was set. */
-    boolean takeNeedsComparison(int worker) {
-        return needComparison.remove(worker);
     }
 }

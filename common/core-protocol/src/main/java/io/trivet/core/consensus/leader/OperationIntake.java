@@ -44,6 +44,7 @@ final class OperationIntake {
         Promise<OperationResponse> promise = Promise.promise();
         Caller caller = new Caller(request, promise);
         pendingCount++;
+        leader.lane().countOperation();
         if (leader.hasEnded()) {
             respond(caller, Rejected.because(Reason.NOT_LEADER));
         } else if (pendingCount > leader.settings().limits().pendingOperations()

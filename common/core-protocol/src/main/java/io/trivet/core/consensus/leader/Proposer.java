@@ -148,10 +148,6 @@ final class Proposer {
         return new ReplicaRequest.PartitionBallot(partition, ballot);
     }
 
-    ReplicaRequest.Digest digestRequest() {
-        return new ReplicaRequest.Digest(partition, ballot);
-    }
-
     /** Ignores all further responses. */
     void end() {
         ended = true;

@@ -5,43 +5,51 @@ import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
-import java.util.function.Predicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Runs the partition scans of a lane's leaders one at a time. After a failover, many leaders start together, and
- * concurrent scans would all time out.
+ * Runs the background scans of a lane's leaders one page at a time, and lets them yield to clients.
  *
- * <p>Verification is urgent, because key listings and replica changes wait for it. A cooldown after each large scan
- * leaves capacity for clients.
+ * <p>While the lane serves clients, a pause follows each page. The pause is proportional to the page's duration. On a
+ * saturated cluster, each page takes longer, so the scans slow down further. They never stop.
+ *
+ * <p>Verification is urgent, because key listings and replica changes wait for it. Its pages skip the pauses.
  */
 final class ScanThrottle {
-    private static final Cooldown COOLDOWN = new Cooldown(4, 500);
+    private static final Cooldown COOLDOWN = new Cooldown(2, 500);
+
+    /** A lane with at most one operation in this time counts as idle. */
+    private static final int IDLE_MILLIS_PER_OPERATION = 10;
 
     private final Scheduler scheduler;
+    private final LongSupplier operations;
     private final ArrayDeque<Runnable> urgent = new ArrayDeque<>();
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
-    private boolean busy;
+    private boolean running;
+    private boolean paused;
     private boolean starting;
 
-    ScanThrottle(Scheduler scheduler) {
+    /** @param operations counts the client operations of the lane */
+    ScanThrottle(Scheduler scheduler, LongSupplier operations) {
         this.scheduler = scheduler;
+        this.operations = operations;
     }
 
-    /**
-     * Queues a scan. The scan is skipped if the proposer ends first.
-     *
-     * @param wasSmall whether the result covers so few rows that no cooldown is needed
-     */
-    <T> Future<T> submit(Proposer proposer, boolean isUrgent, Supplier<Future<T>> scan, Predicate<T> wasSmall) {
+    /** Queues a scan. The scan is skipped if the proposer ends first. */
+    <T> Future<T> submit(Proposer proposer, boolean isUrgent, Supplier<Future<T>> scan) {
         Promise<T> promise = Promise.promise();
         (isUrgent ? urgent : waiting).add(() -> {
             long startMillis = scheduler.nowMillis();
-            Future<T> running =
+            long operationsBefore = operations.getAsLong();
+            Future<T> page =
                     proposer.hasEnded() ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED) : scan.get();
-            running.onComplete(result -> {
-                coolDown(
-                        result.succeeded() && wasSmall.test(result.result()) ? 0 : scheduler.nowMillis() - startMillis);
+            page.onComplete(result -> {
+                running = false;
+                if (!isUrgent) {
+                    pauseAfter(scheduler.nowMillis() - startMillis, operations.getAsLong() - operationsBefore);
+                }
+                startNext();
                 promise.handle(result);
             });
         });
@@ -50,21 +58,17 @@ final class ScanThrottle {
     }
 
     boolean isIdle() {
-        return !busy;
+        return !running && !paused;
     }
 
-    private void coolDown(long elapsedMillis) {
-        long pauseMillis = COOLDOWN.millisAfter(elapsedMillis);
-        if (pauseMillis > 0) {
-            scheduler.schedule(pauseMillis, this::release);
-        } else {
-            release();
+    private void pauseAfter(long elapsedMillis, long servedOperations) {
+        paused = elapsedMillis > 0 && servedOperations > 1 + elapsedMillis / IDLE_MILLIS_PER_OPERATION;
+        if (paused) {
+            scheduler.schedule(COOLDOWN.millisAfter(elapsedMillis), () -> {
+                paused = false;
+                startNext();
+            });
         }
-    }
-
-    private void release() {
-        busy = false;
-        startNext();
     }
 
     /** Loops instead of recursing, so that scans that complete immediately do not overflow the stack. */
@@ -73,8 +77,8 @@ final class ScanThrottle {
             return;
         }
         starting = true;
-        while (!busy && !(urgent.isEmpty() && waiting.isEmpty())) {
-            busy = true;
+        while (!running && (!urgent.isEmpty() || !paused && !waiting.isEmpty())) {
+            running = true;
             (urgent.isEmpty() ? waiting : urgent).poll().run();
         }
         starting = false;

@@ -6,15 +6,17 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 public final class SharedLeaderResources {
     private final ReplicaEnvironment env;
     private final ReadConfirmationBatcher confirmationBatcher;
-    private final JoiningReplicaSync.Throttle syncThrottle;
+    private final ScanThrottle syncThrottle;
     private final ScanThrottle scanThrottle;
     private final KeyCacheBudget cacheBudget;
+    private long operations;
+    private long nextScrubMillis;
 
     public SharedLeaderResources(ReplicaEnvironment env) {
         this.env = env;
         this.confirmationBatcher = new ReadConfirmationBatcher(env);
-        this.syncThrottle = new JoiningReplicaSync.Throttle(env);
-        this.scanThrottle = new ScanThrottle(env.scheduler());
+        this.syncThrottle = new ScanThrottle(env.scheduler(), () -> operations);
+        this.scanThrottle = new ScanThrottle(env.scheduler(), () -> operations);
         this.cacheBudget = new KeyCacheBudget(env.settings().limits());
     }
 
@@ -26,7 +28,21 @@ public final class SharedLeaderResources {
         return confirmationBatcher;
     }
 
-    JoiningReplicaSync.Throttle syncThrottle() {
+    void countOperation() {
+        operations++;
+    }
+
+    boolean mayScrub() {
+        return env.scheduler().nowMillis() >= nextScrubMillis && scanThrottle.isIdle();
+    }
+
+    void pauseScrubsAfter(long workMillis) {
+        long pauseMillis = env.settings().times().maintenance().scrubs().millisAfter(workMillis);
+        nextScrubMillis = Math.max(nextScrubMillis, env.scheduler().nowMillis() + pauseMillis);
+    }
+
+    /** Syncs have their own throttle, so that a joining replica that hangs delays no verification. */
+    ScanThrottle syncThrottle() {
         return syncThrottle;
     }
 

@@ -39,7 +39,7 @@ final class TombstonePurge {
     }
 
     static boolean isOldEnough(Leader leader, ReplicaResponse.RowSummary tombstone) {
-        return tombstone.writtenAt() + graceMillis(leader) <= leader.wallClockMillis();
+        return tombstone.dueAt() + graceMillis(leader) <= leader.wallClockMillis();
     }
 
     static long graceMillis(Leader leader) {

@@ -30,20 +30,20 @@ public record ConsensusSettings(Times times, Limits limits) {
      * The pace of a leader's background work.
      *
      * @param intervalMillis the time between two passes
-     * @param firstComparisons applies until a new leader has compared its rows with every replica once
-     * @param comparisons applies to all later comparisons
+     * @param settleMillis the time between two rounds that settle rows
+     * @param scrubs applies to each range that any leader of a lane scrubs
      * @param sweeps applies to sweeps for expired values and old tombstones
      */
-    public record Maintenance(long intervalMillis, Cooldown firstComparisons, Cooldown comparisons, Cooldown sweeps) {
-        public static final Maintenance DEFAULT = new Maintenance(
-                1_000, new Cooldown(100, 60_000), new Cooldown(4_000, 600_000), new Cooldown(2_000, 600_000));
+    public record Maintenance(long intervalMillis, long settleMillis, Cooldown scrubs, Cooldown sweeps) {
+        public static final Maintenance DEFAULT =
+                new Maintenance(1_000, 3_000, new Cooldown(1_000, 600_000), new Cooldown(2_000, 600_000));
 
         public static Maintenance withoutCooldown(long intervalMillis) {
-            return new Maintenance(intervalMillis, new Cooldown(0, 0), new Cooldown(0, 0), new Cooldown(0, 0));
+            return new Maintenance(intervalMillis, 0, new Cooldown(0, 0), new Cooldown(0, 0));
         }
     }
 
-    /** The pause after a scan of a whole partition: {@code factor} times the scan's duration, up to a maximum. */
+    /** The pause after background work: {@code factor} times its duration, up to a maximum. */
     public record Cooldown(int factor, long maxMillis) {
         public long millisAfter(long elapsedMillis) {
             return Math.min(factor * elapsedMillis, maxMillis);
@@ -71,7 +71,7 @@ public record ConsensusSettings(Times times, Limits limits) {
      * @param laneCachedBytes like {@code cachedBytes}, but for all leaders of a lane together
      * @param packedBytes bytes of packed rows per lane
      * @param pendingOperations unanswered operations per leader
-     * @param missedKeys missed keys recorded per replica; further keys are found by comparing digests
+     * @param missedKeys missed keys recorded per replica; a comparison finds further keys
      * @param pageSize rows per message in background work
      */
     public record Limits(
@@ -83,6 +83,6 @@ public record ConsensusSettings(Times times, Limits limits) {
             int pendingOperations,
             int missedKeys,
             int pageSize) {
-        public static final Limits DEFAULT = new Limits(50, 10_000, 1 << 20, 16 << 20, 1 << 20, 10_000, 1_000, 256);
+        public static final Limits DEFAULT = new Limits(50, 10_000, 1 << 20, 16 << 20, 1 << 20, 10_000, 1_000, 512);
     }
 }

@@ -35,17 +35,17 @@ public sealed interface ReplicaRequest {
     /** Asks to remove the key's row if it has exactly this stamp. */
     record Purge(int partition, Ballot ballot, Bytes key, RowStamp stamp) implements ReplicaRequest {}
 
-    /** Asks for the digest of each bucket of the partition. */
-    record Digest(int partition, Ballot ballot) implements ReplicaRequest {}
+    /** Asks for one digest of the first {@code limit} rows, starting at the key {@code from}. */
+    record Digest(int partition, Ballot ballot, Bytes from, int limit) implements ReplicaRequest {}
 
-    /**
-     * Asks for a page of keys and stamps from one bucket or {@link #ALL_BUCKETS}, in key order.
-     *
-     * @param after the exclusive start; if empty, the page starts at the beginning and includes the empty key
-     */
-    record ListKeys(int partition, Ballot ballot, int bucket, Bytes after, int limit) implements ReplicaRequest {
-        public static final int ALL_BUCKETS = -1;
-    }
+    /** Asks for a page of keys and stamps. */
+    record ListKeys(int partition, Ballot ballot, KeySelection selection, int limit) implements ReplicaRequest {}
+
+    /** Asks for a page of whole rows, starting at the key {@code from}. */
+    record ReadRange(int partition, Ballot ballot, Bytes from, int limit) implements ReplicaRequest {}
+
+    /** Reports that all replicas have the rows that the receiver stored up to a position, and asks for the next one. */
+    record Settle(int partition, Ballot ballot, long position) implements ReplicaRequest {}
 
     /**
      * Asks, before a failover, whether the receiver still leads the partition.

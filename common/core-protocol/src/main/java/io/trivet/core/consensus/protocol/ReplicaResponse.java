@@ -42,9 +42,30 @@ public sealed interface ReplicaResponse {
 
     record Purged() implements ReplicaResponse {}
 
-    record Digests(List<Long> buckets) implements ReplicaResponse {}
+    /** @param last the last key of the range, or empty if the range reaches the end of the partition */
+    record RangeDigest(long digest, Optional<Bytes> last) implements ReplicaResponse {}
 
-    record KeyPage(List<RowSummary> keys, boolean hasMore) implements ReplicaResponse {}
+    record KeyPage(List<RowSummary> keys, boolean hasMore) implements ReplicaResponse {
+        /** The answer to {@link KeySelection.Unsettled} from a replica whose rows are all unsettled. */
+        public static final KeyPage ALL_UNSETTLED = new KeyPage(List.of(), true);
+
+        public RowSummary last() {
+            return keys.get(keys.size() - 1);
+        }
+    }
+
+    record RowPage(List<Row.Entry> rows, boolean hasMore) implements ReplicaResponse {
+        /** A page ends once its values reach this size. */
+        public static final int MAX_BYTES = 256 << 10;
+
+        /** Returns the key at which the next page starts. */
+        public Optional<Bytes> next() {
+            return hasMore ? Optional.of(rows.get(rows.size() - 1).key().successor()) : Optional.empty();
+        }
+    }
+
+    /** The argument for the next {@link ReplicaRequest.Settle}. */
+    record Position(long position) implements ReplicaResponse {}
 
     /** The worker leads the partition under this ballot. If no quorum was needed, it may still be a candidate. */
     record Leading(Ballot ballot) implements ReplicaResponse {}
@@ -52,20 +73,11 @@ public sealed interface ReplicaResponse {
     /** The worker does not lead the partition, or no quorum confirmed it. */
     record NotLeading() implements ReplicaResponse {}
 
-    /**
-     * A stored row without its value, for comparisons and sweeps.
-     *
-     * @param size the size of the value in bytes
-     */
-    record RowSummary(Bytes key, RowStamp stamp, boolean tombstone, long expiresAt, long writtenAt, int size) {
+    /** A stored row without its value, for comparisons and sweeps. */
+    record RowSummary(Bytes key, RowStamp stamp, boolean tombstone, long dueAt) {
         public static RowSummary of(Bytes key, Row row) {
             return new RowSummary(
-                    key,
-                    row.stamp(),
-                    row.isTombstone(),
-                    row.state().expiresAt(),
-                    row.state().writtenAt(),
-                    row.state().content().length());
+                    key, row.stamp(), row.isTombstone(), row.state().dueAt());
         }
     }
 }

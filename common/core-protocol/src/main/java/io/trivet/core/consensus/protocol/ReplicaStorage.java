@@ -29,11 +29,22 @@ public interface ReplicaStorage {
     /** Reads the rows as of some moment after this call, so it sees all commits that have completed. */
     Future<List<Optional<Row>>> read(int partition, List<Bytes> keys);
 
-    /** Returns the digest of each bucket of the partition. */
-    Future<List<Long>> digests(int partition);
+    /** Returns the XOR of the {@link io.trivet.core.data.RowDigest}s of the first rows, starting at a key. */
+    Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit);
 
-    /** Returns a page of keys, as described for {@link ReplicaRequest.ListKeys}. */
-    Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit);
+    Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit);
+
+    Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit);
+
+    /**
+     * Settles the rows that were stored up to a position that this method has returned, even on an earlier connection.
+     *
+     * <p>A row is unsettled from the commit that stores it. The storage may count further rows as unsettled, and it
+     * counts all of them if there are too many to list.
+     *
+     * @return a position that covers only rows whose commit has started. It may lag behind by some seconds.
+     */
+    Future<Long> settle(int partition, long position);
 
     /** Returns the values under these prefixes that expire first, earliest first. The prefixes must not overlap. */
     Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit);
@@ -68,6 +79,19 @@ public interface ReplicaStorage {
             List<Row.Entry> rows,
             Optional<Removal> removal) {
         public static final long NO_SESSION = 0;
+
+        /**
+         * Whether all rows become unsettled. Other replicas settle their rows once the replicas of their config have
+         * them. A replica that is new, is cleared or has missed a config may lack such rows.
+         */
+        public boolean unsettlesAll(AcceptorState before) {
+            int known = before.config().map(PartitionConfig::epoch).orElse(Integer.MIN_VALUE);
+            boolean missedConfig = acceptorState
+                    .flatMap(AcceptorState::config)
+                    .filter(config -> config.epoch() > known + 1)
+                    .isPresent();
+            return clearRows || missedConfig;
+        }
 
         public static Write acceptorState(int partition, AcceptorState acceptorState, boolean clearRows) {
             return new Write(partition, Optional.of(acceptorState), clearRows, List.of(), Optional.empty());

@@ -54,14 +54,25 @@ public final class Acceptor {
         if (request instanceof ReplicaRequest.Purge purge) {
             return purge(purge);
         }
-        if (request instanceof ReplicaRequest.Digest digest) {
-            return query(digest.ballot(), storage -> storage.digests(partition), ReplicaResponse.Digests::new);
+        if (request instanceof ReplicaRequest.Digest range) {
+            return query(
+                    range.ballot(), storage -> storage.digest(partition, range.from(), range.limit()), found -> found);
         }
         if (request instanceof ReplicaRequest.ListKeys list) {
             return query(
                     list.ballot(),
-                    storage -> storage.listKeys(partition, list.bucket(), list.after(), list.limit()),
+                    storage -> storage.listKeys(partition, list.selection(), list.limit()),
                     page -> page);
+        }
+        if (request instanceof ReplicaRequest.ReadRange range) {
+            return query(
+                    range.ballot(), storage -> storage.readRange(partition, range.from(), range.limit()), page -> page);
+        }
+        if (request instanceof ReplicaRequest.Settle settle) {
+            return query(
+                    settle.ballot(),
+                    storage -> storage.settle(partition, settle.position()),
+                    ReplicaResponse.Position::new);
         }
         throw new IllegalArgumentException("an acceptor cannot handle " + request);
     }

@@ -1,6 +1,7 @@
 package io.trivet.core.consensus.replica;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
@@ -99,13 +100,23 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
-    public Future<List<Long>> digests(int partition) {
-        return reportFailure(storage.digests(partition));
+    public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+        return reportFailure(storage.digest(partition, from, limit));
     }
 
     @Override
-    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-        return reportFailure(storage.listKeys(partition, bucket, after, limit));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
+        return reportFailure(storage.listKeys(partition, selection, limit));
+    }
+
+    @Override
+    public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+        return reportFailure(storage.readRange(partition, from, limit));
+    }
+
+    @Override
+    public Future<Long> settle(int partition, long position) {
+        return reportFailure(storage.settle(partition, position));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class KeyCacheTest {
             ConsensusSettings.Times.DEFAULT, new ConsensusSettings.Limits(8, 4, 30, 50, 0, 100, 100, 10));
 
     private final ReplicaEnvironment env = ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS);
-    private final SharedLeaderResources lane = new SharedLeaderResources(env);
+    private SharedLeaderResources lane = new SharedLeaderResources(env);
     private KeyCache cache = cacheOf(0);
 
     private KeyCache cacheOf(int partition) {
@@ -58,6 +59,22 @@ class KeyCacheTest {
         assertEquals(4, cache.all().size());
         assertFalse(isKept("k1"));
         assertTrue(isKept("k2") && isKept("k5"));
+    }
+
+    @Test
+    void aKeyOutlastsItsProbationOnlyIfItIsUsedAgain() {
+        ConsensusSettings twoOnProbation = new ConsensusSettings(
+                ConsensusSettings.Times.DEFAULT, new ConsensusSettings.Limits(8, 32, 100, 100, 1_000, 100, 100, 10));
+        lane = new SharedLeaderResources(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), twoOnProbation));
+        cache = cacheOf(0);
+        List.of("once", "twice", "twice", "returns", "x", "y", "returns", "z1", "z2", "z3")
+                .forEach(key -> learn(key, 1, true));
+        assertFalse(isKept("once"));
+        assertTrue(isKept("twice") && isKept("returns"));
+
+        learn("unstored", 1, false);
+        List.of("a", "b", "c").forEach(key -> learn(key, 1, true));
+        assertTrue(isKept("unstored"));
     }
 
     @Test

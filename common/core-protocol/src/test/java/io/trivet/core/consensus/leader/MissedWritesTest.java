@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class MissedWritesTest {
         assertEquals(Map.of(Y, OLD), missed.take(1));
         missed.add(1, X, OLD);
         missed.remove(1, X, OLD);
-        assertTrue(missed.isEmpty());
+        assertFalse(missed.hasKeys(1));
     }
 
     /** The replica missed two writes, and then acknowledges the first. */
@@ -42,22 +41,17 @@ class MissedWritesTest {
         assertEquals(Map.of(X, NEW), missed.take(1));
         missed.add(1, X, OLD);
         missed.remove(1, X, NEW);
-        assertTrue(missed.isEmpty());
+        assertFalse(missed.hasKeys(1));
     }
 
     @Test
     void overflowRequiresAComparison() {
+        missed.markCompared(1);
         List.of("a", "b", "b", "a").forEach(key -> missed.add(1, Bytes.utf8(key), OLD));
-        assertFalse(missed.takeNeedsComparison(1));
+        assertTrue(missed.isCompared(1));
         missed.add(1, Bytes.utf8("c"), OLD);
         missed.take(1);
-        assertFalse(missed.isEmpty());
-        assertEquals(List.of(1), missed.workers());
-        assertTrue(missed.takeNeedsComparison(1));
-        assertTrue(missed.isEmpty());
-        missed.requireComparison(1);
-        missed.retainReplicas(WorkerSet.of(2));
-        assertTrue(missed.isEmpty());
+        assertFalse(missed.isCompared(1));
     }
 
     @Test

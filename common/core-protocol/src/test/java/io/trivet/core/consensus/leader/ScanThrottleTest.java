@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class ScanThrottleTest {
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final ScanThrottle throttle = new ScanThrottle(scheduler);
+    private long operations;
+    private final ScanThrottle throttle = new ScanThrottle(scheduler, () -> operations);
     private final List<Promise<String>> started = new ArrayList<>();
 
     private static Proposer proposer() {
@@ -34,15 +35,11 @@ class ScanThrottleTest {
     }
 
     private Future<String> submit(Proposer proposer, boolean urgent) {
-        return throttle.submit(
-                proposer,
-                urgent,
-                () -> {
-                    Promise<String> scan = Promise.promise();
-                    started.add(scan);
-                    return scan.future();
-                },
-                "few rows"::equals);
+        return throttle.submit(proposer, urgent, () -> {
+            Promise<String> scan = Promise.promise();
+            started.add(scan);
+            return scan.future();
+        });
     }
 
     @Test
@@ -58,12 +55,30 @@ class ScanThrottleTest {
     }
 
     @Test
-    void smallScansNeedNoCooldown() {
+    void anIdleLaneDoesNotPause() {
         submit(proposer());
         submit(proposer());
         scheduler.advance(1_000);
-        started.get(0).complete("few rows");
+        operations += 5;
+        started.get(0).complete("rows");
         assertEquals(2, started.size());
+    }
+
+    @Test
+    void anUrgentScanSkipsThePause() {
+        submit(proposer());
+        submit(proposer());
+        serveClientsFor(20);
+        started.get(0).complete("rows");
+        Future<String> urgent = submit(proposer(), true);
+        started.get(1).complete("urgent");
+        assertEquals("urgent", urgent.result());
+        assertEquals(2, started.size(), "the pause goes on");
+    }
+
+    private void serveClientsFor(long millis) {
+        scheduler.advance(millis);
+        operations += millis;
     }
 
     @Test
@@ -101,17 +116,17 @@ class ScanThrottleTest {
     }
 
     @Test
-    void theCooldownGrowsWithTheScanDuration() {
+    void aBusyLanePausesInProportionToTheScan() {
         submit(proposer());
         submit(proposer());
         submit(proposer());
-        scheduler.advance(20);
+        serveClientsFor(20);
         started.get(0).complete("rows");
-        scheduler.advance(79);
+        scheduler.advance(39);
         assertEquals(1, started.size());
         scheduler.advance(1);
         assertEquals(2, started.size());
-        scheduler.advance(60_000);
+        serveClientsFor(60_000);
         started.get(1).complete("rows");
         scheduler.advance(500);
         assertEquals(3, started.size(), "the cooldown is capped");
@@ -120,10 +135,10 @@ class ScanThrottleTest {
     @Test
     void immediateResultsDoNotGrowTheStack() {
         Promise<String> first = Promise.promise();
-        throttle.submit(proposer(), false, first::future, rows -> false);
+        throttle.submit(proposer(), false, first::future);
         List<Future<String>> many = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            many.add(throttle.submit(proposer(), false, () -> Future.succeededFuture("at once"), rows -> false));
+            many.add(throttle.submit(proposer(), false, () -> Future.succeededFuture("at once")));
         }
         first.complete("");
         assertTrue(many.stream().allMatch(Future::succeeded));

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
@@ -133,8 +134,10 @@ class AcceptorTest {
     private static List<ReplicaRequest> queries(Ballot ballot) {
         return List.of(
                 read(ballot, "k"),
-                new ReplicaRequest.Digest(P, ballot),
-                new ReplicaRequest.ListKeys(P, ballot, ReplicaRequest.ListKeys.ALL_BUCKETS, Bytes.EMPTY, 10));
+                new ReplicaRequest.Digest(P, ballot, Bytes.EMPTY, 10),
+                new ReplicaRequest.ReadRange(P, ballot, Bytes.EMPTY, 10),
+                new ReplicaRequest.Settle(P, ballot, 0),
+                new ReplicaRequest.ListKeys(P, ballot, new KeySelection.All(Bytes.EMPTY), 10));
     }
 
     @Test

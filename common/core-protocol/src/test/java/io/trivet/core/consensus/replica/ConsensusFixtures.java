@@ -3,6 +3,7 @@ package io.trivet.core.consensus.replica;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -189,13 +190,23 @@ public final class ConsensusFixtures {
         }
 
         @Override
-        public Future<List<Long>> digests(int partition) {
-            return later(storage.digests(partition));
+        public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+            return later(storage.digest(partition, from, limit));
         }
 
         @Override
-        public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-            return later(storage.listKeys(partition, bucket, after, limit));
+        public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
+            return later(storage.listKeys(partition, selection, limit));
+        }
+
+        @Override
+        public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+            return later(storage.readRange(partition, from, limit));
+        }
+
+        @Override
+        public Future<Long> settle(int partition, long position) {
+            return later(storage.settle(partition, position));
         }
 
         @Override

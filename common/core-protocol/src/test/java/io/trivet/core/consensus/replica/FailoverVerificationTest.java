@@ -6,22 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests a worker that becomes leader of many large partitions at once. */
@@ -31,29 +33,29 @@ final class FailoverVerificationTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
     private final Set<Integer> verified = new TreeSet<>();
-    /** The number of digest requests, by worker and partition. */
-    private final Map<List<Integer>, Integer> digests = new HashMap<>();
+    /** The number of digests that the replicas have computed. */
+    private int digests;
 
     /** Computes digests slowly and one at a time, like a database with a single connection. */
     private final class LargePartitions extends DelayedStorage {
-        private final int worker;
+
         private final long digestMillis;
         private long busyUntil;
 
-        private LargePartitions(int worker, long digestMillis) {
+        private LargePartitions(long digestMillis) {
             super(new InMemoryStorage(new InMemoryRows(0)));
-            this.worker = worker;
+
             this.digestMillis = digestMillis;
         }
 
         @Override
-        public Future<List<Long>> digests(int partition) {
-            digests.merge(List.of(worker, partition), 1, Integer::sum);
+        public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+            digests++;
             busyUntil = Math.max(busyUntil, scheduler.nowMillis()) + digestMillis;
-            Promise<List<Long>> done = Promise.promise();
+            Promise<ReplicaResponse.RangeDigest> done = Promise.promise();
             scheduler.schedule(
                     busyUntil - scheduler.nowMillis(),
-                    () -> super.digests(partition).onComplete(done));
+                    () -> super.digest(partition, from, limit).onComplete(done));
             return done.future();
         }
     }
@@ -73,7 +75,7 @@ final class FailoverVerificationTest {
                 listener);
         replicas.put(
                 worker,
-                LaneReplicas.open(env, new LargePartitions(worker, digestMillis), partition -> true)
+                LaneReplicas.open(env, new LargePartitions(digestMillis), partition -> true)
                         .result());
     }
 
@@ -113,16 +115,25 @@ final class FailoverVerificationTest {
         replicas.values().forEach(replica -> replica.applyMap(map));
     }
 
-    /** The cooldown depends on the duration of the comparison, and not on the time spent in the queue. */
     @Test
-    void comparesEveryPartitionWithEveryReplicaSoon() {
+    void aSettledPartitionIsVerifiedWithoutReadingItsRows() {
         lead(20);
-        scheduler.advance(60_000);
-        for (int partition = 0; partition < PARTITIONS; partition++) {
-            for (int worker : List.of(2, 3)) {
-                int asked = digests.getOrDefault(List.of(worker, partition), 0);
-                assertTrue(asked > 1, "worker %d, partition %d: %d digests".formatted(worker, partition, asked));
-            }
-        }
+        scheduler.advance(300_000);
+        verified.clear();
+        int before = digests;
+        IntStream.range(0, PARTITIONS).forEach(replicas.get(2)::tryToLead);
+        scheduler.advance(10);
+        assertEquals(PARTITIONS, verified.size());
+        assertTrue(digests - before <= 2, "only one scrub may run: " + (digests - before));
+    }
+
+    @Test
+    void scrubsTakeAFixedShareOfTheTime() {
+        lead(20);
+        scheduler.advance(300_000);
+        int before = digests;
+        scheduler.advance(1_000_000);
+        int ranges = (digests - before) / 2;
+        assertTrue(ranges > 40 && ranges <= 50, "one range in 20 s, but there were " + ranges);
     }
 }

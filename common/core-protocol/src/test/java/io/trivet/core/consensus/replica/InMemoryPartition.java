@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.replica;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
@@ -9,34 +10,38 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.RowStamp;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One partition of {@link InMemoryRows}. */
 final class InMemoryPartition {
     private final long seed;
-    private final TreeMap<Bytes, Slot> slots;
+    private final TreeMap<Bytes, Row> rows;
     private AcceptorState acceptorState;
-    private List<Long> digests = List.of();
+    /** The position of the last write of each unsettled key. */
+    private final TreeMap<Bytes, Long> unsettled = new TreeMap<>();
+
+    private long allUnsettledAt;
+    private long position;
 
     InMemoryPartition(long seed) {
         this(seed, new TreeMap<>(), AcceptorState.INITIAL);
     }
 
-    private InMemoryPartition(long seed, TreeMap<Bytes, Slot> slots, AcceptorState acceptorState) {
+    private InMemoryPartition(long seed, TreeMap<Bytes, Row> rows, AcceptorState acceptorState) {
         this.seed = seed;
-        this.slots = slots;
+        this.rows = rows;
         this.acceptorState = acceptorState;
     }
 
     InMemoryPartition copy() {
-        InMemoryPartition copy = new InMemoryPartition(seed, new TreeMap<>(slots), acceptorState);
-        copy.digests = digests;
+        InMemoryPartition copy = new InMemoryPartition(seed, new TreeMap<>(rows), acceptorState);
+        copy.unsettled.putAll(unsettled);
+        copy.allUnsettledAt = allUnsettledAt;
+        copy.position = position;
         return copy;
     }
 
@@ -45,20 +50,20 @@ final class InMemoryPartition {
     }
 
     Optional<Row> row(Bytes key) {
-        return Optional.ofNullable(slots.get(key)).map(slot -> slot.row);
+        return Optional.ofNullable(rows.get(key));
     }
 
     List<Row.Entry> entries() {
-        List<Row.Entry> entries = new ArrayList<>(slots.size());
-        slots.forEach((key, slot) -> entries.add(new Row.Entry(key, slot.row)));
-        return entries;
+        return from(Bytes.EMPTY).toList();
     }
 
     List<RowStatus> apply(ReplicaStorage.Write write) {
+        if (write.unsettlesAll(acceptorState)) {
+            allUnsettledAt = ++position;
+        }
         acceptorState = write.acceptorState().orElse(acceptorState);
         if (write.clearRows()) {
-            slots.clear();
-            digests = List.of();
+            rows.clear();
         }
         List<RowStatus> stored = new ArrayList<>(write.rows().size());
         for (Row.Entry entry : write.rows()) {
@@ -69,21 +74,21 @@ final class InMemoryPartition {
     }
 
     private RowStatus store(Bytes key, Row row) {
-        Slot old = slots.get(key);
-        int order = old == null ? 1 : row.stamp().compareTo(old.row.stamp());
+        Row old = rows.get(key);
+        int order = old == null ? 1 : row.stamp().compareTo(old.stamp());
         if (order > 0) {
-            slots.put(key, new Slot(row));
-            digests = List.of();
+            rows.put(key, row);
+            unsettled.put(key, ++position);
+
             return RowStatus.STORED;
         }
-        return order < 0 ? RowStatus.SUPERSEDED : row.equals(old.row) ? RowStatus.STORED : RowStatus.CONFLICT;
+        return order < 0 ? RowStatus.SUPERSEDED : row.equals(old) ? RowStatus.STORED : RowStatus.CONFLICT;
     }
 
     private void remove(Bytes key, RowStamp stamp) {
-        Slot slot = slots.get(key);
-        if (slot != null && slot.row.stamp().equals(stamp)) {
-            slots.remove(key);
-            digests = List.of();
+        Row row = rows.get(key);
+        if (row != null && row.stamp().equals(stamp)) {
+            rows.remove(key);
         }
     }
 
@@ -99,63 +104,71 @@ final class InMemoryPartition {
     }
 
     private boolean holds(Bytes key, RowStamp stamp) {
-        Slot slot = slots.get(key);
-        return slot != null && slot.row.stamp().equals(stamp);
+        Row row = rows.get(key);
+        return row != null && row.stamp().equals(stamp);
     }
 
-    /** Cached until a row changes. */
-    List<Long> digests() {
-        if (digests.isEmpty()) {
-            Long[] buckets = new Long[RowDigest.BUCKETS];
-            Arrays.fill(buckets, 0L);
-            slots.forEach((key, slot) -> buckets[slot.bucket(key)] ^= slot.digest(key, seed));
-            digests = List.of(buckets);
-        }
-        return digests;
+    ReplicaResponse.RangeDigest digest(Bytes from, int limit) {
+        List<Row.Entry> range = from(from).limit(limit).toList();
+        long digest = range.stream()
+                .mapToLong(entry -> RowDigest.of(entry.key(), entry.row(), seed))
+                .reduce(0, (a, b) -> a ^ b);
+        return new ReplicaResponse.RangeDigest(
+                digest, range.size() == limit ? Optional.of(range.get(limit - 1).key()) : Optional.empty());
     }
 
-    ReplicaResponse.KeyPage listKeys(int bucket, Bytes after, int limit) {
-        List<ReplicaResponse.RowSummary> keys = new ArrayList<>();
-        for (Map.Entry<Bytes, Slot> entry : from(after).entrySet()) {
-            Slot slot = entry.getValue();
-            if (bucket < 0 || slot.bucket(entry.getKey()) == bucket) {
-                if (keys.size() == limit) {
-                    return new ReplicaResponse.KeyPage(Collections.unmodifiableList(keys), true);
-                }
-                keys.add(ReplicaResponse.RowSummary.of(entry.getKey(), slot.row));
-            }
+    ReplicaResponse.KeyPage listKeys(KeySelection selection, int limit) {
+        if (selection instanceof KeySelection.Unsettled && allUnsettledAt > 0) {
+            return ReplicaResponse.KeyPage.ALL_UNSETTLED;
         }
-        return new ReplicaResponse.KeyPage(Collections.unmodifiableList(keys), false);
+        List<ReplicaResponse.RowSummary> keys = select(selection)
+                .map(entry -> ReplicaResponse.RowSummary.of(entry.key(), entry.row()))
+                .limit(limit + 1L)
+                .toList();
+        return new ReplicaResponse.KeyPage(keys.subList(0, Math.min(limit, keys.size())), keys.size() > limit);
     }
 
-    private NavigableMap<Bytes, Slot> from(Bytes after) {
-        return after.isEmpty() ? slots : slots.tailMap(after, false);
+    private Stream<Row.Entry> select(KeySelection selection) {
+        if (selection instanceof KeySelection.Due due) {
+            return from(Bytes.EMPTY)
+                    .filter(entry -> dueAt(entry) <= due.until())
+                    .filter(entry -> dueAt(entry) > due.fromMillis()
+                            || dueAt(entry) == due.fromMillis() && entry.key().compareTo(due.from()) >= 0)
+                    .sorted(Comparator.comparingLong(InMemoryPartition::dueAt));
+        }
+        return selection instanceof KeySelection.Unsettled some
+                ? from(some.from()).filter(entry -> unsettled.containsKey(entry.key()))
+                : from(((KeySelection.All) selection).from());
     }
 
-    /** A row with its lazily computed digest and bucket. Copies of a partition share their slots. */
-    private static final class Slot {
-        private static final int NOT_COMPUTED = -1;
+    private static long dueAt(Row.Entry entry) {
+        return entry.row().state().dueAt();
+    }
 
-        private final Row row;
-        private long digest;
-        private int bucket = NOT_COMPUTED;
-
-        Slot(Row row) {
-            this.row = row;
+    ReplicaResponse.RowPage readRange(Bytes from, int limit) {
+        List<Row.Entry> rest = from(from).toList();
+        int count = 0;
+        for (long bytes = 0;
+                count < Math.min(limit, rest.size()) && bytes < ReplicaResponse.RowPage.MAX_BYTES;
+                count++) {
+            bytes += rest.get(count).row().state().content().length();
         }
+        return new ReplicaResponse.RowPage(rest.subList(0, count), count < rest.size());
+    }
 
-        int bucket(Bytes key) {
-            if (bucket == NOT_COMPUTED) {
-                bucket = RowDigest.bucket(key);
-            }
-            return bucket;
-        }
+    List<Row.Entry> settledRows() {
+        return from(Bytes.EMPTY)
+                .filter(entry -> allUnsettledAt == 0 && !unsettled.containsKey(entry.key()))
+                .toList();
+    }
 
-        long digest(Bytes key, long seed) {
-            if (digest == 0) {
-                digest = RowDigest.of(key, row, seed);
-            }
-            return digest;
-        }
+    long settle(long upTo) {
+        unsettled.values().removeIf(written -> written <= upTo);
+        allUnsettledAt = allUnsettledAt <= upTo ? 0 : allUnsettledAt;
+        return position;
+    }
+
+    private Stream<Row.Entry> from(Bytes first) {
+        return rows.tailMap(first).entrySet().stream().map(each -> new Row.Entry(each.getKey(), each.getValue()));
     }
 }

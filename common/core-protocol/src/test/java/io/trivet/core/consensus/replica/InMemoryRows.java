@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.replica;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
@@ -86,20 +87,31 @@ public final class InMemoryRows {
         return rows;
     }
 
-    public List<Long> digests(int partition) {
-        return partition(partition).digests();
+    public ReplicaResponse.RangeDigest digest(int partition, Bytes from, int limit) {
+        return partition(partition).digest(from, limit);
     }
 
-    /** The limit is at least 2. Otherwise a first page with only the empty key would repeat forever. */
-    public ReplicaResponse.KeyPage listKeys(int partition, int bucket, Bytes after, int limit) {
-        return partition(partition).listKeys(bucket, after, Math.max(2, limit));
+    public ReplicaResponse.KeyPage listKeys(int partition, KeySelection selection, int limit) {
+        return partition(partition).listKeys(selection, limit);
+    }
+
+    public ReplicaResponse.RowPage readRange(int partition, Bytes from, int limit) {
+        return partition(partition).readRange(from, limit);
+    }
+
+    public List<Row.Entry> settledRows(int partition) {
+        return partition(partition).settledRows();
+    }
+
+    public long settle(int partition, long position) {
+        return partition(partition).settle(position);
     }
 
     public List<ReplicaStorage.KeyExpiry> earliestExpiries(int partition, List<Bytes> prefixes, int limit) {
-        return listKeys(partition, -1, Bytes.EMPTY, Integer.MAX_VALUE).keys().stream()
-                .filter(row -> !row.tombstone() && row.expiresAt() != KeyState.NEVER)
+        return listKeys(partition, new KeySelection.All(Bytes.EMPTY), Integer.MAX_VALUE).keys().stream()
+                .filter(row -> !row.tombstone() && row.dueAt() != KeyState.NEVER)
                 .filter(row -> prefixes.stream().anyMatch(row.key()::startsWith))
-                .map(row -> new ReplicaStorage.KeyExpiry(row.key(), row.expiresAt()))
+                .map(row -> new ReplicaStorage.KeyExpiry(row.key(), row.dueAt()))
                 .sorted(ReplicaStorage.KeyExpiry.EARLIEST_FIRST)
                 .limit(limit)
                 .toList();

@@ -8,6 +8,7 @@ import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import java.util.List;
@@ -21,12 +22,12 @@ class InMemoryRowsTest {
     @Test
     void aCopyIsIndependent() {
         rows.apply(write(1, entry("a", 1, 1, "one")));
-        List<Long> digests = rows.digests(1);
+        ReplicaResponse.RangeDigest digest = rows.digest(1, Bytes.EMPTY, 9);
         InMemoryRows copy = rows.copy();
         rows.apply(write(1, entry("a", 1, 2, "two")));
         copy.apply(ReplicaStorage.Write.acceptorState(1, promised(1), false));
-        assertEquals(digests, copy.digests(1));
-        assertNotEquals(digests, rows.digests(1));
+        assertEquals(digest, copy.digest(1, Bytes.EMPTY, 9));
+        assertNotEquals(digest, rows.digest(1, Bytes.EMPTY, 9));
         assertEquals(Optional.of(entry("a", 1, 1, "one").row()), copy.row(1, Bytes.utf8("a")));
         assertEquals(ReplicaStorage.AcceptorState.INITIAL, rows.acceptorState(1));
     }

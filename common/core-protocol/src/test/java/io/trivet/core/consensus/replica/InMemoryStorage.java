@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.replica;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
@@ -33,13 +34,23 @@ public final class InMemoryStorage implements ReplicaStorage {
     }
 
     @Override
-    public Future<List<Long>> digests(int partition) {
-        return Future.succeededFuture(rows.digests(partition));
+    public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
+        return Future.succeededFuture(rows.digest(partition, from, limit));
     }
 
     @Override
-    public Future<ReplicaResponse.KeyPage> listKeys(int partition, int bucket, Bytes after, int limit) {
-        return Future.succeededFuture(rows.listKeys(partition, bucket, after, limit));
+    public Future<ReplicaResponse.KeyPage> listKeys(int partition, KeySelection selection, int limit) {
+        return Future.succeededFuture(rows.listKeys(partition, selection, limit));
+    }
+
+    @Override
+    public Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit) {
+        return Future.succeededFuture(rows.readRange(partition, from, limit));
+    }
+
+    @Override
+    public Future<Long> settle(int partition, long position) {
+        return Future.succeededFuture(rows.settle(partition, position));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
@@ -54,8 +55,14 @@ class StallDetectingStorageTest {
         assertEquals(List.of(ReplicaStorage.RowStatus.STORED), commit().result().rows());
         assertTrue(monitored.read(P, List.of(Bytes.utf8("k"))).result().get(0).isPresent());
         assertEquals(
-                1, monitored.listKeys(P, -1, Bytes.EMPTY, 10).result().keys().size());
-        assertTrue(monitored.digests(P).succeeded() && monitored.checkFence().succeeded());
+                1,
+                monitored
+                        .listKeys(P, new KeySelection.All(Bytes.EMPTY), 10)
+                        .result()
+                        .keys()
+                        .size());
+        assertTrue(monitored.digest(P, Bytes.EMPTY, 1_000).succeeded()
+                && monitored.checkFence().succeeded());
         assertTrue(monitored.recover().succeeded());
         scheduler.advance(10 * STALL_MILLIS);
         assertEquals(List.of(), events);
@@ -67,8 +74,8 @@ class StallDetectingStorageTest {
                 monitored::recover,
                 this::commit,
                 () -> monitored.read(P, List.of()),
-                () -> monitored.digests(P),
-                () -> monitored.listKeys(P, -1, Bytes.EMPTY, 10),
+                () -> monitored.digest(P, Bytes.EMPTY, 1_000),
+                () -> monitored.listKeys(P, new KeySelection.All(Bytes.EMPTY), 10),
                 monitored::checkFence);
         store.fail();
         for (Supplier<Future<?>> statement : statements) {

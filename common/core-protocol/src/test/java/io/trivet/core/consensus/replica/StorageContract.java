@@ -11,6 +11,7 @@ import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
@@ -83,7 +84,7 @@ public abstract class StorageContract {
         assertEquals(List.of(), await(store().earliestExpiries(P, List.of(Bytes.utf8("b")), 9)));
     }
 
-    private static Row.Entry expiring(String key, long at) {
+    static Row.Entry expiring(String key, long at) {
         Row row = entry(key, 1, 1, "v").row();
         KeyState state = row.state();
         return new Row.Entry(
@@ -160,9 +161,16 @@ public abstract class StorageContract {
                 new ReplicaStorage.Write(P, Optional.of(promised(1)), true, fresh, Optional.empty());
         assertEquals(List.of(STORED), await(store().commit(clearing)).rows());
         assertEquals(List.of(Optional.empty(), Optional.of(fresh.get(0).row())), read("a", "b"));
-        assertEquals(1, await(store().listKeys(P, -1, Bytes.EMPTY, 10)).keys().size());
         assertEquals(
-                1, await(store().listKeys(P + 1, -1, Bytes.EMPTY, 10)).keys().size());
+                1,
+                await(store().listKeys(P, new KeySelection.All(Bytes.EMPTY), 10))
+                        .keys()
+                        .size());
+        assertEquals(
+                1,
+                await(store().listKeys(P + 1, new KeySelection.All(Bytes.EMPTY), 10))
+                        .keys()
+                        .size());
     }
 
     @Test
@@ -186,7 +194,11 @@ public abstract class StorageContract {
         all.forEach(this::await);
         assertEquals("v20", text("a"));
         assertEquals(List.of(SUPERSEDED), commit(entry("a", 1, 19, "v19")));
-        assertEquals(21, await(store().listKeys(P, -1, Bytes.EMPTY, 100)).keys().size());
+        assertEquals(
+                21,
+                await(store().listKeys(P, new KeySelection.All(Bytes.EMPTY), 100))
+                        .keys()
+                        .size());
     }
 
     @Test

@@ -1,66 +1,53 @@
 package io.trivet.core.consensus.replica;
 
 import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.promised;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RangeDigest;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowPage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
-import io.trivet.core.data.TestRows;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Adds tests of digests and key listing to the storage contract. */
+/** Adds tests of digests, pages and settling to the storage contract. */
 public abstract class StorageScanContract extends StorageContract {
     private static final int P = 5;
-    private static final int ALL = -1;
+    private static final KeySelection ALL = new KeySelection.All(Bytes.EMPTY);
+    private static final KeySelection UNSETTLED = new KeySelection.Unsettled(Bytes.EMPTY);
 
     @Test
-    void anEmptyPartitionHasEmptyBuckets() {
-        List<Long> digests = digests();
-        assertEquals(RowDigest.BUCKETS, digests.size());
-        assertTrue(digests.stream().allMatch(bucket -> bucket == 0));
-    }
-
-    @Test
-    void aBucketDigestIsTheXorOfItsRows() {
-        Row.Entry entry = entry("a", 1, 1, "one");
-        commit(entry("a", 0, 1, "before"), entry("b", 1, 1, "b"));
-        List<Long> before = digests();
-        commit(entry);
-        long change = digest(entry("a", 0, 1, "before")) ^ digest(entry);
-        int bucket = RowDigest.bucket(entry.key());
-        assertEquals(before.get(bucket) ^ change, digests().get(bucket));
-    }
-
-    @Test
-    void digestsDoNotDependOnHistory() {
-        commit(entry("a", 1, 1, "1"), entry("b", 1, 1, "1"), entry("c", 1, 1, "1"));
-        await(store().commit(ReplicaStorage.Write.removal(P, Bytes.utf8("c"), stamp(1, 1))));
-        await(store().commit(write(P + 1, entry("b", 1, 1, "1"))));
-        await(store().commit(write(P + 1, entry("a", 0, 9, "0"))));
-        assertNotEquals(digests(), await(store().digests(P + 1)));
-        await(store().commit(write(P + 1, entry("a", 1, 1, "1"))));
-        assertEquals(digests(), await(store().digests(P + 1)));
-    }
-
-    @Test
-    void clearingEmptiesTheDigests() {
-        List<Long> empty = digests();
-        commit(entry("a", 1, 1, "1"));
-        await(store().commit(ReplicaStorage.Write.acceptorState(P, TestRows.promised(1), true)));
-        assertEquals(empty, digests());
+    void aDigestIsTheXorOfTheRowsInItsRange() {
+        assertEquals(new RangeDigest(0, Optional.empty()), digest("", 2));
+        Row.Entry b = entry("b", 1, 2, "b");
+        Row.Entry c = tombstone("c", 1, 1);
+        commit(entry("a", 1, 1, "a"), entry("b", 1, 1, "replaced"), c, entry("d", 1, 1, "d"));
+        commit(b);
+        assertEquals(new RangeDigest(digest(b) ^ digest(c), Optional.of(c.key())), digest("b", 2));
+        await(store().commit(Write.removal(P, Bytes.utf8("d"), stamp(1, 1))));
+        assertEquals(new RangeDigest(digest(c), Optional.empty()), digest("bb", 2));
+        await(store().commit(Write.acceptorState(P, promised(1), true)));
+        assertEquals(new RangeDigest(0, Optional.empty()), digest("", 2));
     }
 
     @Test
@@ -71,92 +58,118 @@ public abstract class StorageScanContract extends StorageContract {
         List<ReplicaResponse.RowSummary> expected = List.of(
                 ReplicaResponse.RowSummary.of(value.key(), value.row()),
                 ReplicaResponse.RowSummary.of(deleted.key(), deleted.row()));
-        assertEquals(new ReplicaResponse.KeyPage(expected, false), page(ALL, Bytes.EMPTY, 10));
+        assertEquals(new KeyPage(expected, false), page(ALL, 2));
     }
 
     @Test
     void keysComeInTheOrderOfUnsignedBytes() {
-        Bytes high = Bytes.of(new byte[] {(byte) 0x80});
-        Bytes low = Bytes.of(new byte[] {0});
-        Bytes middle = Bytes.utf8("a");
-        Bytes longer = Bytes.utf8("aa");
-        for (Bytes key : List.of(high, longer, low, middle)) {
-            commit(new Row.Entry(key, entry("x", 1, 1, "v").row()));
+        List<Bytes> keys = List.of(
+                PurgeWatermark.KEY, Bytes.of(new byte[] {0}), Bytes.utf8("a"), Bytes.utf8("aa"), Bytes.of(new byte[] {
+                    (byte) 0x80
+                }));
+        for (int at : List.of(4, 2, 0, 3, 1)) {
+            commit(new Row.Entry(keys.get(at), entry("x", 1, 1, "v").row()));
         }
-        assertEquals(List.of(low, middle, longer, high), keys(page(ALL, Bytes.EMPTY, 10)));
-        assertEquals(List.of(longer, high), keys(page(ALL, middle, 10)));
-        assertEquals(List.of(middle, longer), keys(page(ALL, low, 2)));
-        assertTrue(page(ALL, low, 2).hasMore());
-        assertFalse(page(ALL, low, 3).hasMore());
+        assertEquals(keys, allKeys(ALL, 1));
+        assertEquals(keys, allKeys(UNSETTLED, 2));
     }
 
     @Test
-    void thePurgeWatermarkIsOnTheFirstPage() {
-        commit(
-                new Row.Entry(Bytes.EMPTY, entry("", 1, 1, "watermark").row()),
-                entry("a", 1, 1, "a"),
-                entry("b", 1, 1, "b"));
-        assertEquals(List.of(Bytes.EMPTY, Bytes.utf8("a")), keys(page(ALL, Bytes.EMPTY, 2)));
-        assertEquals(List.of(Bytes.EMPTY), keys(page(RowDigest.bucket(Bytes.EMPTY), Bytes.EMPTY, 2)));
-        assertEquals(2, page(ALL, Bytes.EMPTY, 1).keys().size(), "paging must get past the empty key");
+    void dueRowsComeByTimeAndThenByKey() {
+        Row.Entry deleted = tombstone("deleted", 1, 1);
+        long time = deleted.row().state().writtenAt();
+        commit(deleted, expiring("z", time - 1), expiring("x", time + 1), expiring("y", time + 1));
+        commit(expiring("later", time + 2), expiring("never", KeyState.NEVER));
+        assertEquals(keys("z", "deleted", "x", "y"), allKeys(KeySelection.Due.until(time + 1), 1));
+        commit(entry("x", 1, 2, "no longer expires"));
+        assertEquals(keys("z", "deleted", "y"), allKeys(KeySelection.Due.until(time + 1), 9));
     }
 
     @Test
-    void theBucketsTogetherHoldAllKeys() {
-        TreeSet<Bytes> all = fill(300);
-        TreeSet<Bytes> seen = new TreeSet<>();
-        for (int bucket = 0; bucket < RowDigest.BUCKETS; bucket++) {
-            List<Bytes> keys = keys(page(bucket, Bytes.EMPTY, 1000));
-            assertEquals(keys.isEmpty(), digests().get(bucket) == 0);
-            seen.addAll(keys);
-        }
-        assertEquals(all, seen);
+    void aRangeEndsAtItsLimitOrWithLargeValues() {
+        assertEquals(new RowPage(List.of(), false), range("", 2));
+        Row.Entry a = entry("a", 1, 1, "a");
+        Row.Entry b = tombstone("b", 1, 1);
+        Row.Entry large = entry("c", 1, 1, "x".repeat(RowPage.MAX_BYTES));
+        Row.Entry d = entry("d", 1, 1, "");
+        commit(a, b, large, d);
+        assertEquals(new RowPage(List.of(a, b), true), range("", 2));
+        assertEquals(new RowPage(List.of(b, large), true), range("b", 9));
+        assertEquals(new RowPage(List.of(d), false), range("d", 1));
     }
 
     @Test
-    void pagesThroughAWholePartition() {
-        TreeSet<Bytes> all = fill(100);
-        List<Bytes> seen = new ArrayList<>();
-        Bytes after = Bytes.EMPTY;
-        boolean more = true;
-        while (more) {
-            ReplicaResponse.KeyPage page = page(ALL, after, 7);
-            assertTrue(page.keys().size() <= 7);
-            seen.addAll(keys(page));
-            after = seen.get(seen.size() - 1);
-            more = page.hasMore();
-        }
-        assertEquals(new ArrayList<>(all), seen);
+    void settlesOnlyTheRowsUpToThePosition() {
+        commit(entry("a", 1, 1, "a"), entry("b", 1, 1, "b"));
+        await(store().commit(write(P + 1, entry("elsewhere", 1, 1, "e"))));
+        long position = position();
+        commit(entry("b", 1, 2, "b"), entry("c", 1, 1, "c"));
+        assertEquals(keys("a", "b", "c"), allKeys(UNSETTLED, 2));
+        await(store().settle(P, position));
+        assertEquals(keys("b", "c"), allKeys(UNSETTLED, 2));
+        assertEquals(1, await(store().listKeys(P + 1, UNSETTLED, 2)).keys().size());
+        await(store().settle(P, position()));
+        assertEquals(List.of(), allKeys(UNSETTLED, 2));
     }
 
-    private TreeSet<Bytes> fill(int count) {
-        TreeSet<Bytes> all = new TreeSet<>();
-        Row.Entry[] entries = new Row.Entry[count];
-        for (int i = 0; i < count; i++) {
-            entries[i] = entry("key-" + i, 1, 1, "v" + i);
-            all.add(entries[i].key());
-        }
-        Arrays.asList(entries).forEach(this::commit);
-        return all;
+    @Test
+    void aNewOrClearedReplicaHasOnlyUnsettledRows() {
+        assertTrue(unsettlesAll(Write.acceptorState(P, inEpoch(1), false)), "new");
+        assertFalse(unsettlesAll(Write.acceptorState(P, inEpoch(1), false)));
+        assertFalse(unsettlesAll(Write.acceptorState(P, inEpoch(2), false)));
+        assertTrue(unsettlesAll(Write.acceptorState(P, inEpoch(4), false)), "has missed a config");
+        assertTrue(unsettlesAll(Write.acceptorState(P, inEpoch(4), true)), "cleared");
+    }
+
+    private boolean unsettlesAll(Write write) {
+        long before = position();
+        await(store().settle(P, before));
+        await(store().commit(write));
+        await(store().settle(P, before));
+        return page(UNSETTLED, 2).equals(KeyPage.ALL_UNSETTLED);
+    }
+
+    private static AcceptorState inEpoch(int epoch) {
+        return new AcceptorState(
+                Ballot.of(epoch, 1, 1), 1, Optional.of(PartitionConfig.of(epoch, WorkerSet.of(1, 2, 3))));
+    }
+
+    /** A listing gives all earlier rows their positions. */
+    private long position() {
+        page(UNSETTLED, 1);
+        return await(store().settle(P, 0));
+    }
+
+    private List<Bytes> allKeys(KeySelection selection, int limit) {
+        KeyPage page = page(selection, limit);
+        assertTrue(page.keys().size() <= limit);
+        List<Bytes> keys = new ArrayList<>(
+                page.keys().stream().map(ReplicaResponse.RowSummary::key).toList());
+        keys.addAll(page.hasMore() ? allKeys(selection.after(page.last()), limit) : List.of());
+        return keys;
+    }
+
+    private static List<Bytes> keys(String... keys) {
+        return Stream.of(keys).map(Bytes::utf8).toList();
     }
 
     private void commit(Row.Entry... entries) {
         await(store().commit(write(P, entries)));
     }
 
-    private List<Long> digests() {
-        return await(store().digests(P));
-    }
-
-    private ReplicaResponse.KeyPage page(int bucket, Bytes after, int limit) {
-        return await(store().listKeys(P, bucket, after, limit));
-    }
-
-    private static List<Bytes> keys(ReplicaResponse.KeyPage page) {
-        return page.keys().stream().map(ReplicaResponse.RowSummary::key).toList();
+    private RangeDigest digest(String from, int limit) {
+        return await(store().digest(P, Bytes.utf8(from), limit));
     }
 
     private static long digest(Row.Entry entry) {
         return RowDigest.of(entry.key(), entry.row(), 0);
+    }
+
+    private RowPage range(String from, int limit) {
+        return await(store().readRange(P, Bytes.utf8(from), limit));
+    }
+
+    private KeyPage page(KeySelection selection, int limit) {
+        return await(store().listKeys(P, selection, limit));
     }
 }
