@@ -134,7 +134,10 @@ final class Benchmark {
     /** Starts Trivet last, so that a measurement can follow its start at once. */
     private void startSystems(RunningSystems systems, Set<Subject> subjects, BenchmarkContext context) {
         context.showProgress("Starting the systems");
-        systems.startIfNeeded(subjects, List.of(Subject.ETCD, Subject.ETCD_GRPC), () -> EtcdSystem.start(context));
+        systems.startIfNeeded(
+                subjects,
+                List.of(Subject.ETCD, Subject.ETCD_GRPC),
+                () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
         systems.startIfNeeded(
                 subjects,
                 List.of(Subject.TRIVET_TLS),

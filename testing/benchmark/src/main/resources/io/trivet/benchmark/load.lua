@@ -2,7 +2,7 @@
 --   API      trivet or etcd
 --   READS    the percentage of gets
 --   DELETES  the percentage of deletes; the other requests are puts
---   PREFIX   the first nine characters of every key; a six-digit number follows
+--   PREFIX   the first nine characters of every key; a nine-digit number follows
 -- init precomputes as much as possible, because wrk shares the CPU with the measured system.
 
 local VALUE_SIZES = 40
@@ -54,7 +54,7 @@ local apis = {}
 function apis.trivet(values)
   local function request_builder(method, after)
     local beginning = method .. " /v1/kv/" .. prefix
-    return function(number) return beginning .. string.format("%06d", number) .. after end
+    return function(number) return beginning .. string.format("%09d", number) .. after end
   end
   get = request_builder("GET", headers(""))
   delete = request_builder("DELETE", headers(""))
@@ -69,11 +69,12 @@ function apis.etcd(values)
     groups[i] = base64(string.format("%03d", i))
   end
   local function request_builder(path, before, after)
-    local length = #before + #base64(prefix .. "000000") + #after
+    local length = #before + #base64(prefix .. "000000000") + #after
     local fields = "Content-Type: application/json\r\nContent-Length: " .. length .. "\r\n"
     local beginning = "POST " .. path .. headers(fields) .. before .. base64(prefix)
     return function(number)
-      return beginning .. groups[math.floor(number / 1000)] .. groups[number % 1000] .. after
+      return beginning .. groups[math.floor(number / 1e6)] .. groups[math.floor(number / 1e3) % 1000]
+        .. groups[number % 1000] .. after
     end
   end
   get = request_builder("/v3/kv/range", '{"key":"', '"}')

@@ -109,7 +109,7 @@ class BenchmarkOptionsTest {
                 "--connections 0",
                 "--connections 64,,256",
                 "--connections many",
-                "--keys 1000001",
+                "--keys 1000000001",
                 "--values 0",
                 "--seconds",
                 "--rounds 0",

@@ -36,7 +36,8 @@ final class EtcdTarget implements FaultTarget {
         String version = EtcdProcess.version();
         try {
             Path directory = Files.createTempDirectory("trivet-faults-etcd").toRealPath();
-            return new EtcdTarget(store, http, version, directory, EtcdProcess.startCluster(directory));
+            return new EtcdTarget(
+                    store, http, version, directory, EtcdProcess.startCluster(directory, EtcdProcess.DEFAULT_NODES));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,14 +8,14 @@ import java.util.Random;
  * @param valueBytes the size of the largest value
  */
 public record DataSet(int keys, int minValueBytes, int valueBytes) {
-    /** A key ends with a six-digit number. */
-    public static final int MAX_KEYS = 1_000_000;
+    /** A key ends with a nine-digit number. */
+    public static final int MAX_KEYS = 1_000_000_000;
     /** Close to the default limits of both Trivet and etcd. */
     public static final int MAX_VALUE_BYTES = 1_000_000;
 
     public static final DataSet DEFAULT = new DataSet(10_000, 100);
     public static final DataSet LARGE_VALUES = new DataSet(10_000, 10_000);
-    public static final DataSet MANY_KEYS = new DataSet(MAX_KEYS, 100);
+    public static final DataSet MANY_KEYS = new DataSet(1_000_000, 100);
     public static final DataSet BULK = new DataSet(100_000, 100);
     public static final DataSet CRUD = new DataSet(100_000, 50, 2_000);
 
@@ -32,16 +32,16 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     }
 
     /**
-     * Returns nine characters that are unique to this data set. The prefix and the number are multiples of three bytes,
-     * so load.lua can encode them in Base64 separately.
+     * Returns nine characters that tell this data set from others. The prefix and the number are multiples of three
+     * bytes, so load.lua can encode them in Base64 separately.
      */
     public String prefix() {
-        String name = Long.toString(keys * (MAX_VALUE_BYTES + 1L) + valueBytes, Character.MAX_RADIX);
+        String name = Integer.toUnsignedString(keys * (MAX_VALUE_BYTES + 1) + valueBytes, Character.MAX_RADIX);
         return "%8s".formatted(name).replace(' ', '0') + (minValueBytes == valueBytes ? "/" : "-");
     }
 
     public String key(int number) {
-        return prefix() + "%06d".formatted(number);
+        return prefix() + Integer.toString(MAX_KEYS + number).substring(1);
     }
 
     /** Returns pseudo-random letters, always the same for a given length. */

@@ -50,7 +50,7 @@ public record BenchmarkContext(
     }
 
     /** @param api the request format, {@code trivet} or {@code etcd} */
-    Load wrk(Measurement measurement, String api, List<Integer> ports, int round) {
+    public Load wrk(Measurement measurement, String api, List<Integer> ports, int round) {
         DataSet data = measurement.data();
         List<String> arguments = List.of(
                 api,

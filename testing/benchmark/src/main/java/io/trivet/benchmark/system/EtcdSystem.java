@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A three-node etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
+/** An etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
 public final class EtcdSystem implements SystemUnderTest, BulkStore {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** By default, etcd rejects writes beyond 2 GB, and transactions with more than 128 operations. */
@@ -48,9 +48,9 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
                 .toList();
     }
 
-    public static EtcdSystem start(BenchmarkContext context) {
+    public static EtcdSystem start(BenchmarkContext context, int nodes) {
         EtcdSystem etcd = new EtcdSystem(
-                context, EtcdProcess.startCluster(context.directory().path(), OPTIONS));
+                context, EtcdProcess.startCluster(context.directory().path(), nodes, OPTIONS));
         try {
             etcd.awaitHealth();
             return etcd;
@@ -158,6 +158,11 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
         return Map.of(
                 ProcessKind.ETCD,
                 nodes.stream().map(node -> node.process().pid()).toList());
+    }
+
+    @Override
+    public List<List<Long>> machines() {
+        return nodes.stream().map(node -> List.of(node.process().pid())).toList();
     }
 
     @Override

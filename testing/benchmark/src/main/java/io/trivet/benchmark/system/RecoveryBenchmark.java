@@ -12,12 +12,9 @@ import io.trivet.benchmark.system.RecoveryResult.LostWorker;
 import io.trivet.benchmark.system.RecoveryResult.TimelineSecond;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.UserError;
-import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -46,16 +43,11 @@ public final class RecoveryBenchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PHASE_TIMEOUT = Duration.ofSeconds(120);
 
-    /** Excludes rows of a partition's earlier generations, and the cluster map in partition -1. */
-    private static final String COUNT_LIVE_ROWS =
-            "select count(*) from rows join partitions using (partition, fill) where partition >= 0";
-
     private final BenchmarkContext context;
     private final TrivetSystem trivet;
     private final DataSet data;
     private final List<Integer> ports;
-    private final List<PostgresAccess> survivingDatabases;
-    private final PostgresAccess lostDatabase;
+
     private final NavigableMap<Long, Integer> underReplicated = new TreeMap<>();
 
     public RecoveryBenchmark(TrivetSystem trivet, DataSet data) {
@@ -63,8 +55,6 @@ public final class RecoveryBenchmark {
         this.trivet = trivet;
         this.data = data;
         this.ports = trivet.portsWithout(LOST_WORKER);
-        this.survivingDatabases = new ArrayList<>(trivet.databases());
-        this.lostDatabase = survivingDatabases.remove(LOST_WORKER - 1);
     }
 
     public RecoveryResult run(Duration warmUp, Duration duration) {
@@ -80,8 +70,8 @@ public final class RecoveryBenchmark {
     }
 
     private RecoveryResult killAndRecover(double maxRate, Duration duration) {
-        long lostRows = countRows(List.of(lostDatabase));
-        long survivorRowsBefore = countRows(survivingDatabases);
+        long lostRows = trivet.countRows(LOST_WORKER);
+        long survivorRowsBefore = countSurvivingRows();
         context.showProgress("Running at half the maximum throughput");
         try (PacedLoad load = PacedLoad.start(context.vertx(), maxRate * LOAD_FRACTION, clients())) {
             context.cancellation().sleep(SETTLING);
@@ -100,7 +90,7 @@ public final class RecoveryBenchmark {
                             lostWorkerName(),
                             trivet.workers(),
                             lostRows,
-                            countRows(survivingDatabases) - survivorRowsBefore),
+                            countSurvivingRows() - survivorRowsBefore),
                     maxRate,
                     maxRate * LOAD_FRACTION,
                     Interval.of(operations, CLIENTS, before, killed),
@@ -110,8 +100,11 @@ public final class RecoveryBenchmark {
         }
     }
 
-    private long countRows(List<PostgresAccess> databases) {
-        return context.await("Counting rows", TIMEOUT, context.querySum(databases, COUNT_LIVE_ROWS));
+    private long countSurvivingRows() {
+        return IntStream.rangeClosed(1, trivet.workers())
+                .filter(worker -> worker != LOST_WORKER)
+                .mapToLong(trivet::countRows)
+                .sum();
     }
 
     private static String lostWorkerName() {
@@ -139,14 +132,14 @@ public final class RecoveryBenchmark {
     /** Polls the cluster, and returns the {@link System#nanoTime} at which the condition first held. */
     private long await(String failure, Predicate<RecoveryProgress> wanted) {
         long startNanos = System.nanoTime();
-        Optional<RecoveryProgress> seen = fetchProgress();
+        Optional<RecoveryProgress> seen = trivet.progress(lostWorkerName());
         while (seen.filter(wanted).isEmpty()) {
             if (System.nanoTime() - startNanos > PHASE_TIMEOUT.toNanos()) {
                 throw new UserError(failure + " within " + PHASE_TIMEOUT.toSeconds() + " s: "
                         + seen.map(RecoveryProgress::toString).orElse("the cluster status is unavailable"));
             }
             context.cancellation().sleep(POLL_INTERVAL);
-            seen = fetchProgress();
+            seen = trivet.progress(lostWorkerName());
             seen.ifPresent(this::recordProgress);
         }
         return System.nanoTime();
@@ -157,19 +150,11 @@ public final class RecoveryBenchmark {
         context.showProgress("Lost " + lostWorkerName() + ": " + progress);
     }
 
-    private Optional<RecoveryProgress> fetchProgress() {
-        LocalHttpClient.Response response = context.await(
-                "Reading the cluster status", TIMEOUT, context.http().get(ports.get(0), "/v1/cluster"));
-        return Optional.of(response)
-                .filter(LocalHttpClient.Response::isOk)
-                .map(ok -> RecoveryProgress.of(ok.json(), lostWorkerName()));
-    }
-
     /** Verifies that the databases really hold all the replicas that the cluster map lists. */
     private void awaitAllRows() {
         long wanted = (long) REPLICAS * data.keys();
         long startNanos = System.nanoTime();
-        long found = countRows(survivingDatabases);
+        long found = countSurvivingRows();
         while (found != wanted) {
             if (System.nanoTime() - startNanos > PHASE_TIMEOUT.toNanos()) {
                 throw new UserError(
@@ -177,38 +162,7 @@ public final class RecoveryBenchmark {
                                 .formatted(found, wanted));
             }
             context.cancellation().sleep(POLL_INTERVAL);
-            found = countRows(survivingDatabases);
-        }
-    }
-
-    /**
-     * The active controller's view of the recovery.
-     *
-     * @param down whether the lost worker has the status DOWN
-     * @param pendingMoves the number of partitions that are moving or waiting to move
-     */
-    record RecoveryProgress(boolean down, int underReplicated, int pendingMoves) {
-        /**
-         * @param cluster the response to {@code GET /v1/cluster}
-         */
-        static RecoveryProgress of(JsonObject cluster, String worker) {
-            JsonObject progress = cluster.getJsonObject("progress");
-            boolean down = cluster.getJsonArray("nodes").stream()
-                    .map(JsonObject.class::cast)
-                    .anyMatch(node -> worker.equals(node.getString("name")) && "DOWN".equals(node.getString("status")));
-            return new RecoveryProgress(
-                    down,
-                    progress.getInteger("under_replicated"),
-                    progress.getInteger("moving") + progress.getInteger("waiting"));
-        }
-
-        /** Also requires under-replicated partitions. Otherwise the recovery would look complete before it began. */
-        boolean isDeclaredDown() {
-            return down && underReplicated > 0;
-        }
-
-        boolean isFullyReplicated() {
-            return underReplicated == 0 && pendingMoves == 0;
+            found = countSurvivingRows();
         }
     }
 }

@@ -30,6 +30,9 @@ public interface SystemUnderTest extends AutoCloseable {
 
     Map<ProcessKind, List<Long>> processes();
 
+    /** Groups the processes that store data by the machine that each would run on in production. */
+    List<List<Long>> machines();
+
     default List<PostgresAccess> databases() {
         return List.of();
     }

@@ -19,6 +19,7 @@ import io.trivet.local.LocalCluster;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.HttpAccess;
+import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
@@ -82,6 +83,11 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
             trivet.close();
             throw e;
         }
+    }
+
+    /** Runs a command of {@code deploy/local} on this cluster. */
+    public void runLocal(String... arguments) {
+        runLocal(context.cancellation(), arguments);
     }
 
     private void runLocal(Cancellation cancellation, String... arguments) {
@@ -200,13 +206,41 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                                 .mapToObj(i -> pid("w" + i))
                                 .toList(),
                 ProcessKind.CONTROLLER, List.of(pid("c1")),
-                ProcessKind.POSTGRES,
-                        servers()
-                                .map(PostgresServer::process)
-                                .flatMap(Optional::stream)
-                                .map(ProcessControl::processTree)
-                                .flatMap(List::stream)
-                                .toList());
+                ProcessKind.POSTGRES, servers().flatMap(TrivetSystem::pids).toList());
+    }
+
+    @Override
+    public List<List<Long>> machines() {
+        return IntStream.rangeClosed(1, workers)
+                .mapToObj(number -> Stream.concat(Stream.of(pid("w" + number)), pids(server(number)))
+                        .toList())
+                .toList();
+    }
+
+    private static Stream<Long> pids(PostgresServer server) {
+        return server.process().stream().map(ProcessControl::processTree).flatMap(List::stream);
+    }
+
+    private PostgresServer server(int worker) {
+        return PostgresServer.in(dataDirectory.resolve("pg" + worker));
+    }
+
+    /** Excludes the rows of a partition's earlier generations, and the cluster map in partition -1. */
+    public long countRows(int worker) {
+        String query = "select count(*) from rows join partitions using (partition, fill) where partition >= 0";
+        return context.await(
+                "Counting rows",
+                TIMEOUT,
+                context.querySum(List.of(server(worker).access()), query));
+    }
+
+    /** Returns the controller's view of the moves and of one worker, unless the controller has none. */
+    public Optional<RecoveryProgress> progress(String worker) {
+        LocalHttpClient.Response response = context.await(
+                "Reading the cluster status", TIMEOUT, context.http().get(port, "/v1/cluster"));
+        return Optional.of(response)
+                .filter(LocalHttpClient.Response::isOk)
+                .map(ok -> RecoveryProgress.of(ok.json(), worker));
     }
 
     private long pid(String name) {
@@ -219,9 +253,7 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     }
 
     private Stream<PostgresServer> servers() {
-        return IntStream.rangeClosed(1, workers)
-                .mapToObj(number -> dataDirectory.resolve("pg" + number))
-                .map(PostgresServer::in);
+        return IntStream.rangeClosed(1, workers).mapToObj(this::server);
     }
 
     @Override
@@ -243,7 +275,7 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     public void kill(int worker) {
         String name = "w" + worker;
         new ProcessControl(pid(name), dataDirectory.resolve(name) + "/").kill(KILL_TIMEOUT);
-        PostgresServer.in(dataDirectory.resolve("pg" + worker)).kill();
+        server(worker).kill();
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** One node of a local etcd cluster, for comparisons with Trivet. It keeps its data across restarts. */
 public final class EtcdProcess implements AutoCloseable {
-    private static final int NODES = 3;
+    public static final int DEFAULT_NODES = 3;
     /** Below the ephemeral port range. Otherwise a restarted node could find its port taken. */
     private static final int LOWEST_PORT = 23_790;
 
@@ -40,16 +40,16 @@ public final class EtcdProcess implements AutoCloseable {
      *
      * @param directory holds the data and logs of all nodes
      */
-    public static List<EtcdProcess> startCluster(Path directory, String... extraOptions) {
+    public static List<EtcdProcess> startCluster(Path directory, int nodes, String... extraOptions) {
         int[] ports = IntStream.range(LOWEST_PORT, LOWEST_PORT + 1_000)
                 .filter(LocalPorts::isFree)
-                .limit(2 * NODES)
+                .limit(2 * nodes)
                 .toArray();
-        String cluster = IntStream.range(0, NODES)
-                .mapToObj(i -> name(i) + "=" + LocalPorts.url(ports[NODES + i]))
+        String cluster = IntStream.range(0, nodes)
+                .mapToObj(i -> name(i) + "=" + LocalPorts.url(ports[nodes + i]))
                 .collect(Collectors.joining(","));
-        return IntStream.range(0, NODES)
-                .mapToObj(i -> start(directory, name(i), ports[i], ports[NODES + i], cluster, extraOptions))
+        return IntStream.range(0, nodes)
+                .mapToObj(i -> start(directory, name(i), ports[i], ports[nodes + i], cluster, extraOptions))
                 .toList();
     }
 

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 class DataSetTest {
     @Test
     void keysAreWholeGroupsOfThreeBytes() {
-        assertEquals(15, DataSet.DEFAULT.key(0).length());
-        assertEquals(15, DataSet.MANY_KEYS.key(DataSet.MAX_KEYS - 1).length());
+        assertEquals(18, DataSet.DEFAULT.key(0).length());
+        assertEquals(18, DataSet.MANY_KEYS.key(DataSet.MAX_KEYS - 1).length());
         assertEquals(
                 9,
                 new DataSet(DataSet.MAX_KEYS, DataSet.MAX_VALUE_BYTES).prefix().length());

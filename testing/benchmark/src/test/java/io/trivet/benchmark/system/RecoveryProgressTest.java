@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.benchmark.system.RecoveryBenchmark.RecoveryProgress;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
-class RecoveryBenchmarkTest {
+class RecoveryProgressTest {
     private static RecoveryProgress parse(String status, String progress) {
         return RecoveryProgress.of(new JsonObject("""
                 {"nodes": [{"name": "w1", "status": "DOWN"}, {"name": "w2", "status": "%s"}], "progress": %s}

@@ -1,0 +1,39 @@
+package io.trivet.benchmark.scale;
+
+import io.trivet.benchmark.scale.ScaleOptions.Part;
+import io.trivet.benchmark.system.BenchmarkContext;
+import io.trivet.benchmark.system.WorkDirectory;
+import io.trivet.benchmark.tools.EtcdProcess;
+import io.trivet.benchmark.tools.ExternalTool;
+import io.trivet.local.tools.Cancellation;
+import io.trivet.local.tools.Terminal;
+import io.trivet.local.tools.UserError;
+import java.util.function.Consumer;
+
+/** Runs the parts of {@code testing/bench scale}. */
+public record ScaleBenchmark(ScaleOptions options, Terminal terminal, Cancellation cancellation) {
+    /** Returns the exit code. */
+    public int run() {
+        ScaleFigures figures = new ScaleFigures(terminal::println);
+        terminal.println(
+                ExternalTool.version("wrk", "wrk") + (options.trivetOnly() ? "" : "; " + EtcdProcess.version()));
+        try {
+            if (options.includes(Part.KEYS) || options.includes(Part.RESTART) || options.includes(Part.MOVES)) {
+                inNewDirectory(context -> new KeyGrowth(options, context, figures).run());
+            }
+            if (options.includes(Part.MACHINES)) {
+                new MachineGrowth(options, figures).run(this::inNewDirectory);
+            }
+        } finally {
+            figures.printRatios();
+        }
+        return figures.errors() == 0 ? 0 : UserError.EXIT_FAILED;
+    }
+
+    private void inNewDirectory(Consumer<BenchmarkContext> part) {
+        try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
+                BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation)) {
+            part.accept(context);
+        }
+    }
+}
