@@ -68,7 +68,9 @@ final class BackupOutput implements ProgressListener {
         String estimate = done == 0 || done >= total || elapsed < ESTIMATE_AFTER_MILLIS
                 ? ""
                 : ", about " + count(1 + elapsed * (total - done) / done / 1_000) + " s left";
-        line.show(step + (terminal ? bar : ":") + " " + count(done) + " of " + count(total) + " " + unit + estimate);
+        String amount = count(done) + " of " + count(total) + " " + unit;
+        // A short step would leave only its first line behind, and "0 of 4" would look like a failure.
+        line.show(step + (done == 0 ? " ..." : (terminal ? bar : ":") + " " + amount + estimate));
     }
 
     @Override
