@@ -126,7 +126,7 @@ record ReplicaChecks(Examination found) {
         ClusterMap map = found.partitions().get().map();
         Map<String, List<WorkerInfo>> zones = group(map, worker -> Optional.of(worker.zone()));
         if (zones.size() <= 1) {
-            String summary = "All workers are in one zone. Set ZONE if some share a machine or a rack.";
+            String summary = "All workers are in one zone, which is fine unless some share a machine or a rack.";
             return CheckResult.of("zones", summary, List.of());
         }
         List<Finding> findings = new ArrayList<>();
