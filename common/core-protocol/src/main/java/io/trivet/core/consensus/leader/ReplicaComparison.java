@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -63,7 +62,7 @@ final class ReplicaComparison {
             Optional<Bytes> last =
                     digests.stream().flatMap(digest -> digest.last().stream()).min(Bytes::compareTo);
             Future<Void> compared =
-                    Set.copyOf(digests).size() == 1 ? Future.succeededFuture() : compareKeys(from, last);
+                    digests.stream().distinct().count() == 1 ? Future.succeededFuture() : compareKeys(from, last);
             return compared.map(last.map(Bytes::successor));
         });
     }
