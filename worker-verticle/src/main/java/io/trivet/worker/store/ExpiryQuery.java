@@ -34,9 +34,7 @@ final class ExpiryQuery implements FencedQuery<ExpiryQuery.Request, List<KeyExpi
         Request request = requests.get(0);
         parameters
                 .addValue(request.partition)
-                .addValue(request.prefixes.stream()
-                        .map(prefix -> Buffer.buffer(prefix.array()))
-                        .toArray(Buffer[]::new))
+                .addValue(request.prefixes.stream().map(RowColumns::buffer).toArray(Buffer[]::new))
                 .addValue(request.prefixes.stream()
                         .map(prefix -> Buffer.buffer(ListQuery.prefixEnd(prefix.array())))
                         .toArray(Buffer[]::new))

@@ -71,7 +71,7 @@ final class PurgeStatement implements FencedStatement {
                 .addValue(deletes.stream().map(PendingDelete::partition).toArray(Integer[]::new))
                 .addValue(deletes.stream().map(PendingDelete::generation).toArray(Integer[]::new))
                 .addValue(deletes.stream()
-                        .map(delete -> Buffer.buffer(delete.removal.key().array()))
+                        .map(delete -> RowColumns.buffer(delete.removal.key()))
                         .toArray(Buffer[]::new))
                 .addValue(deletes.stream()
                         .map(delete -> delete.removal.stamp().ballot().bits())

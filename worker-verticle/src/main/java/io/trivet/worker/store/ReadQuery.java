@@ -51,7 +51,7 @@ final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
         for (Keys request : requests) {
             for (Bytes key : request.keys) {
                 partitions.add(request.partition);
-                keys.add(Buffer.buffer(key.array()));
+                keys.add(RowColumns.buffer(key));
             }
         }
         parameters.addValue(partitions.toArray(Integer[]::new)).addValue(keys.toArray(Buffer[]::new));
