@@ -54,7 +54,7 @@ public record BenchmarkResults(
                 + recovery.map(RecoveryResult::errors).orElse(0L);
     }
 
-    static double median(double... figures) {
+    public static double median(double... figures) {
         double[] sorted = DoubleStream.of(figures).sorted().toArray();
         int half = sorted.length / 2;
         if (sorted.length == 0) {

@@ -2,6 +2,7 @@ package io.trivet.benchmark.scale;
 
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LoadSample;
+import io.trivet.benchmark.report.BenchmarkResults;
 import io.trivet.benchmark.system.ProcessStatistics;
 import io.trivet.benchmark.system.SystemUnderTest;
 import java.time.Duration;
@@ -59,8 +60,8 @@ final class ScaleFigures {
     }
 
     private double median(String name) {
-        List<Double> sorted = figures.get(name).stream().sorted().toList();
-        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+        return BenchmarkResults.median(
+                figures.get(name).stream().mapToDouble(Double::doubleValue).toArray());
     }
 
     void printRatios() {
