@@ -99,8 +99,9 @@ public final class NodeMain implements Callable<Integer> {
                 .setEventLoopPoolSize(eventLoops)
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(DNS_CACHE_SECONDS)));
         Logger log = LoggerFactory.getLogger(NodeMain.class);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, log), "trivet-stop"));
+
         Future<String> deployed = vertx.deployVerticle(VERTICLES.getOrDefault(role, role), deployment);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, deployed, log), "trivet-stop"));
         deployed.otherwiseEmpty().await();
         if (deployed.failed()) {
             ServerStartup.logFailure(deployed.cause());
@@ -124,8 +125,10 @@ public final class NodeMain implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    private static void stop(Vertx vertx, Logger log) {
+    /** Lets a start end first. Otherwise its next step would fail on the closed event loops. */
+    private static void stop(Vertx vertx, Future<String> deployed, Logger log) {
         try {
+            deployed.otherwiseEmpty().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             vertx.close().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (TimeoutException late) {
             log.error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);
