@@ -82,7 +82,7 @@ final class Benchmark {
     }
 
     private void compare() {
-        try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
+        try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
                 RunningSystems systems = new RunningSystems()) {
             recordMachine(directory);
@@ -101,7 +101,7 @@ final class Benchmark {
 
     private void measureStart() {
         List<Subject> subjects = options.trivetOnly() ? List.of(Subject.TRIVET) : List.of(Subject.TRIVET, Subject.ETCD);
-        try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
+        try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
                 RunningSystems systems = new RunningSystems()) {
             recordMachine(directory);
@@ -112,7 +112,7 @@ final class Benchmark {
 
     /** Runs last and on a separate cluster, because it destroys a worker. */
     private void measureRecovery() {
-        try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
+        try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation)) {
             recordMachine(directory);
             context.showProgress("Starting a cluster for the recovery benchmark");
@@ -124,7 +124,7 @@ final class Benchmark {
     }
 
     private TrivetSystem startTrivet(BenchmarkContext context) {
-        return startTrivet(context, options.port(), options.tls());
+        return startTrivet(context, options.location().port(), options.tls());
     }
 
     private TrivetSystem startTrivet(BenchmarkContext context, int port, TlsMode tls) {
@@ -141,7 +141,7 @@ final class Benchmark {
         systems.startIfNeeded(
                 subjects,
                 List.of(Subject.TRIVET_TLS),
-                () -> startTrivet(context, options.port() + TLS_PORT_OFFSET, TlsMode.CLUSTER));
+                () -> startTrivet(context, options.location().port() + TLS_PORT_OFFSET, TlsMode.CLUSTER));
         systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> startTrivet(context));
     }
 

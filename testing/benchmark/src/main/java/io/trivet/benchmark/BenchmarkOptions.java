@@ -6,6 +6,7 @@ import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.tools.Checkout;
+import io.trivet.benchmark.tools.ClusterLocation;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -105,15 +107,8 @@ final class BenchmarkOptions {
             description = "The results of all rounds (default: testing/benchmark/target/bench.json).")
     private Path json = Checkout.ROOT.resolve("testing/benchmark/target/bench.json");
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "The directory for temporary data. It must be on a disk (default: /var/tmp).")
-    private Path dataDirectory = Path.of("/var/tmp");
-
-    /** The default keeps PostgreSQL's ports below 32,768. Connections of earlier loads may occupy higher ports. */
-    @Option(names = "--port", paramLabel = "N", description = "Trivet's first port (default: 9500).")
-    private int port = 9_500;
+    @Mixin
+    private ClusterLocation location = new ClusterLocation();
 
     @Option(
             names = "--workers",
@@ -155,7 +150,7 @@ final class BenchmarkOptions {
         checkRange("--seconds", seconds, 1, 600);
         warmUpSeconds.ifPresent(given -> checkRange("--warm-up", given, 1, 600));
         checkRange("--rounds", rounds(), 1, 100);
-        checkRange("--port", port, 1_024, 30_000);
+        location.validate();
         // Restoring three replicas after the loss of a worker requires a fourth worker.
         checkRange("--workers", workers, includesRecovery() ? 4 : 3, 16);
     }
@@ -217,11 +212,6 @@ final class BenchmarkOptions {
         return rounds.orElse(isShort() ? 1 : 3);
     }
 
-    /** Returns the controller's port. The workers use the following ports. */
-    int port() {
-        return port;
-    }
-
     int workers() {
         return workers;
     }
@@ -230,8 +220,8 @@ final class BenchmarkOptions {
         return tls;
     }
 
-    Path dataDirectory() {
-        return dataDirectory;
+    ClusterLocation location() {
+        return location;
     }
 
     Path json() {

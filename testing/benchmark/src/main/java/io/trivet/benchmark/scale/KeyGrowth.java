@@ -51,7 +51,7 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
             systems.startIfNeeded(
                     Set.copyOf(subjects),
                     Subject.OF_TRIVET,
-                    () -> TrivetSystem.start(context, options.port(), WORKERS, TlsMode.OFF));
+                    () -> TrivetSystem.start(context, options.location().port(), WORKERS, TlsMode.OFF));
             TrivetSystem trivet = (TrivetSystem) systems.of(Subject.TRIVET);
             for (DataSet data : sets) {
                 subjects.stream()

@@ -24,8 +24,8 @@ record MachineGrowth(ScaleOptions options, ScaleFigures figures) {
     /** @param inNewDirectory runs a cluster with an empty directory of its own */
     void run(Consumer<Consumer<BenchmarkContext>> inNewDirectory) {
         for (int workers : List.of(3, 9)) {
-            inNewDirectory.accept(context ->
-                    measure(() -> TrivetSystem.start(context, options.port(), workers, TlsMode.OFF), TRIVET));
+            inNewDirectory.accept(context -> measure(
+                    () -> TrivetSystem.start(context, options.location().port(), workers, TlsMode.OFF), TRIVET));
         }
         compare(TRIVET, 9, "at least 2.7");
         for (int nodes : options.trivetOnly() ? List.<Integer>of() : List.of(3, 5)) {

@@ -31,7 +31,7 @@ public record ScaleBenchmark(ScaleOptions options, Terminal terminal, Cancellati
     }
 
     private void inNewDirectory(Consumer<BenchmarkContext> part) {
-        try (WorkDirectory directory = WorkDirectory.createIn(options.dataDirectory());
+        try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation)) {
             part.accept(context);
         }

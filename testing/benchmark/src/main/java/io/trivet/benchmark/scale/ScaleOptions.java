@@ -3,13 +3,14 @@ package io.trivet.benchmark.scale;
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.tools.ClusterLocation;
 import io.trivet.local.tools.UserError;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code testing/bench scale}, and its help text. */
@@ -72,14 +73,8 @@ public final class ScaleOptions {
             description = "The cores of each machine. Leave some for the clients (default: 0.16).")
     private double cores = 0.16;
 
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "The directory for temporary data. It must be on a disk (default: /var/tmp).")
-    private Path dataDirectory = Path.of("/var/tmp");
-
-    @Option(names = "--port", paramLabel = "N", description = "Trivet's first port (default: 9500).")
-    private int port = 9_500;
+    @Mixin
+    private ClusterLocation location = new ClusterLocation();
 
     public void validate() {
         keyCounts.forEach(count -> checkRange("--keys", count, KeyGrowth.PAGE_KEYS, DataSet.MAX_KEYS));
@@ -87,7 +82,7 @@ public final class ScaleOptions {
         checkRange("--rounds", rounds, 1, 100);
         checkRange("--warm-up", warmUpSeconds, 1, 600);
         checkRange("--after-restart", restartSeconds, 1, 3_600);
-        checkRange("--port", port, 1_024, 30_000);
+        location.validate();
         if (!(cores >= CpuQuotas.MIN_CORES)) {
             throw UserError.usage("--cores needs at least " + CpuQuotas.MIN_CORES + ", not " + cores + ".");
         }
@@ -122,11 +117,7 @@ public final class ScaleOptions {
         return cores;
     }
 
-    Path dataDirectory() {
-        return dataDirectory;
-    }
-
-    int port() {
-        return port;
+    ClusterLocation location() {
+        return location;
     }
 }

@@ -14,7 +14,7 @@ final class DataLoader {
     private static final int MAX_BATCH_BYTES = 1_000_000;
     private static final int MAX_ATTEMPTS = 20;
     private static final long RETRY_MILLIS = 500;
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofHours(12);
 
     private final BenchmarkContext context;
     private final DataSet data;
