@@ -4,15 +4,16 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.sqlclient.PreparedQuery;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -75,29 +76,22 @@ record LogTable(int lane, Function<String, PreparedQuery<RowSet<io.vertx.sqlclie
      */
     Future<Void> recover(long commitCount) {
         TreeMap<RowColumns.PrimaryKey, byte[]> rows = new TreeMap<>();
-        Promise<Long> replayed = Promise.promise();
-        replay(0, commitCount, rows, replayed);
-        return replayed.future()
-                .compose(lastRecord -> rows.isEmpty()
+        AtomicLong lastRecord = new AtomicLong();
+        return FutureSequence.repeat(
+                        0L,
+                        after -> statements
+                                .apply(READ)
+                                .execute(Tuple.of(lane, after, commitCount))
+                                .map(found -> {
+                                    lastRecord.set(replayPage(found, after, rows));
+                                    return Optional.of(lastRecord.get()).filter(last -> last > after);
+                                }))
+                .compose(replayed -> rows.isEmpty()
                         ? Future.succeededFuture()
                         : FutureSequence.forEach(
-                                        inMoves(List.copyOf(rows.entrySet())), some -> move(unpack(some), lastRecord))
-                                .compose(moved -> deleteUpTo(lastRecord)));
-    }
-
-    private void replay(long after, long upTo, Map<RowColumns.PrimaryKey, byte[]> rows, Promise<Long> lastRecord) {
-        statements
-                .apply(READ)
-                .execute(Tuple.of(lane, after, upTo))
-                .map(found -> replayPage(found, after, rows))
-                .onFailure(lastRecord::fail)
-                .onSuccess(last -> {
-                    if (last == after) {
-                        lastRecord.complete(last);
-                    } else {
-                        replay(last, upTo, rows, lastRecord);
-                    }
-                });
+                                        inMoves(List.copyOf(rows.entrySet())),
+                                        some -> move(unpack(some), lastRecord.get()))
+                                .compose(moved -> deleteUpTo(lastRecord.get())));
     }
 
     private static long replayPage(

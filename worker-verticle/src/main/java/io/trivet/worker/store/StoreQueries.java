@@ -86,7 +86,7 @@ final class StoreQueries {
         ranges = scanQueue(scanner.of(RANGE));
         pages = scanQueue(
                 one -> scanner.of(RowSummaryQuery.of(one.get(0).selection())).apply(one));
-        sorts = scanQueue(scanner.of(SORT));
+        sorts = queue(scanner.of(SORT), Integer.MAX_VALUE, request -> 0, SCAN_TIMEOUT_FACTOR);
         collapses = scanQueue(scanner.of(COLLAPSE));
     }
 

@@ -9,6 +9,7 @@ import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,11 +29,13 @@ final class UnsettledKeys {
     /** Nothing is settled while a replica is unavailable. Beyond this many entries, one entry replaces them all. */
     static final int MAX_ENTRIES = 20_000;
 
-    /** Sorts the records of all lanes. A starting worker needs this, because its number of lanes may have changed. */
-    static final String SORT_ALL = """
-            with o as (delete from written_keys returning *)
+    /** Turns the deleted records {@code o} into entries {@code e}. */
+    private static final String INSERT_ENTRIES = """
             insert into unsettled select o.position, e.* from o, unnest(o.partitions, o.keys) as e(partition, key)
             where e.partition >= 0""";
+
+    /** Sorts the records of all lanes. A starting worker needs this, because its number of lanes may have changed. */
+    static final String SORT_ALL = "with o as (delete from written_keys returning *)\n" + INSERT_ENTRIES;
 
     private static final long TICK_MILLIS = 2_000;
 
@@ -116,27 +119,26 @@ final class UnsettledKeys {
                     ), o as (
                       delete from written_keys using f where lane = $1 and position > $6 and position <= $3 returning *
                     ), i as (
-                      insert into unsettled select o.position, e.*
-                      from o, unnest(o.partitions, o.keys) as e(partition, key)
-                      where e.partition >= 0 and o.position > coalesce(($4::bigint[])[e.partition + 1], 0)
+                      %s and o.position > coalesce(($4::bigint[])[e.partition + 1], 0)
                     )
                     insert into written_keys (lane, partitions, keys) select $1, '{}', '{}' from f
-                    returning position""";
+                    returning position""".formatted(INSERT_ENTRIES);
         }
 
         @Override
         public void bind(List<Request> requests, Tuple parameters) {
-            Request request = requests.get(0);
             parameters
-                    .addValue(request.last)
-                    .addValue(request.settled.toArray(Long[]::new))
-                    .addValue(request.newlySettled.toArray(Integer[]::new))
-                    .addValue(request.after);
+                    .addValue(requests.stream().mapToLong(Request::last).max().orElseThrow())
+                    .addValue(requests.get(requests.size() - 1).settled.toArray(Long[]::new))
+                    .addValue(requests.stream()
+                            .flatMap(request -> request.newlySettled.stream())
+                            .toArray(Integer[]::new))
+                    .addValue(requests.get(0).after);
         }
 
         @Override
         public List<Long> results(List<Request> requests, RowSet<Row> found) {
-            return List.of(found.iterator().next().getLong(0));
+            return Collections.nCopies(requests.size(), found.iterator().next().getLong(0));
         }
     }
 
