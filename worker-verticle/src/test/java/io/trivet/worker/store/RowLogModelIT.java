@@ -4,7 +4,6 @@ import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.consensus.protocol.KeySelection;
-import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Bytes;
@@ -57,7 +56,7 @@ class RowLogModelIT {
                 assertEquals(
                         KEYS.stream()
                                 .filter(model::containsKey)
-                                .map(key -> ReplicaResponse.RowSummary.of(key, model.get(key)))
+                                .map(key -> TestRows.summary(key, model.get(key)))
                                 .toList(),
                         await(store.listKeys(P, new KeySelection.All(Bytes.EMPTY), 100))
                                 .keys());

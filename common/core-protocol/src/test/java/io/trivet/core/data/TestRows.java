@@ -1,5 +1,6 @@
 package io.trivet.core.data;
 
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -45,5 +46,10 @@ public final class TestRows {
     public static ReplicaStorage.AcceptorState promised(int round) {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1, 2, 3));
         return new ReplicaStorage.AcceptorState(Ballot.of(1, round, 1), 77, Optional.of(config));
+    }
+
+    public static ReplicaResponse.RowSummary summary(Bytes key, Row row) {
+        return new ReplicaResponse.RowSummary(
+                key, row.stamp(), row.isTombstone(), row.state().dueAt());
     }
 }

@@ -74,10 +74,5 @@ public sealed interface ReplicaResponse {
     record NotLeading() implements ReplicaResponse {}
 
     /** A stored row without its value, for comparisons and sweeps. */
-    record RowSummary(Bytes key, RowStamp stamp, boolean tombstone, long dueAt) {
-        public static RowSummary of(Bytes key, Row row) {
-            return new RowSummary(
-                    key, row.stamp(), row.isTombstone(), row.state().dueAt());
-        }
-    }
+    record RowSummary(Bytes key, RowStamp stamp, boolean tombstone, long dueAt) {}
 }

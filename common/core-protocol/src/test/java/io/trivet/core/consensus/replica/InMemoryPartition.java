@@ -9,6 +9,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TestRows;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -122,7 +123,7 @@ final class InMemoryPartition {
             return ReplicaResponse.KeyPage.ALL_UNSETTLED;
         }
         List<ReplicaResponse.RowSummary> keys = select(selection)
-                .map(entry -> ReplicaResponse.RowSummary.of(entry.key(), entry.row()))
+                .map(entry -> TestRows.summary(entry.key(), entry.row()))
                 .limit(limit + 1L)
                 .toList();
         return new ReplicaResponse.KeyPage(keys.subList(0, Math.min(limit, keys.size())), keys.size() > limit);

@@ -22,6 +22,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
+import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import java.util.ArrayList;
@@ -55,9 +56,8 @@ public abstract class StorageScanContract extends StorageContract {
         Row.Entry value = entry("a", 1, 1, "one");
         Row.Entry deleted = tombstone("b", 1, 2);
         commit(value, deleted);
-        List<ReplicaResponse.RowSummary> expected = List.of(
-                ReplicaResponse.RowSummary.of(value.key(), value.row()),
-                ReplicaResponse.RowSummary.of(deleted.key(), deleted.row()));
+        List<ReplicaResponse.RowSummary> expected =
+                List.of(TestRows.summary(value.key(), value.row()), TestRows.summary(deleted.key(), deleted.row()));
         assertEquals(new KeyPage(expected, false), page(ALL, 2));
     }
 
