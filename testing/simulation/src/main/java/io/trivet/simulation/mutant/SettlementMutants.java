@@ -20,6 +20,14 @@ final class SettlementMutants {
                     "T1: a comparison also counts for later ballots",
                     Scenario.SETTLED_ORPHAN,
                     in("Leader").remove("missedWrites.requireAllComparisons();")),
+            Mutant.of(
+                    "a leader settles rows that only its cache has",
+                    Scenario.LEADER_MISSES_WRITES,
+                    in("AntiEntropy").replace("leader.cache().storeAllLocally()", "Future.<Void>succeededFuture()")),
+            Mutant.of(
+                    "a comparison counts before the leader is verified",
+                    Scenario.UNVERIFIED_COMPARISON,
+                    in("AntiEntropy").remove("|| !verified")),
             Mutant.of("too many missed writes are forgotten", in("MissedWrites").remove("requireComparison(worker);")),
             Mutant.of(
                     "a new replica has no unsettled rows",

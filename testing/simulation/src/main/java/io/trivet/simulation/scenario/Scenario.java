@@ -6,7 +6,6 @@ import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
 import static io.trivet.simulation.scenario.ScriptedCluster.E;
 
-import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -26,7 +25,9 @@ public enum Scenario {
     LATE_PROMISES(Scenario::latePromises),
     PACKED_ROW(Scenario::packedRow),
     PAUSED_SYNC(Scenario::pausedSync),
-    SETTLED_ORPHAN(Scenario::settledOrphan),
+    SETTLED_ORPHAN(SettlementScenarios::settledOrphan),
+    LEADER_MISSES_WRITES(SettlementScenarios::leaderMissesWrites),
+    UNVERIFIED_COMPARISON(SettlementScenarios::unverifiedComparison),
     REPLACED_PROCESS(Scenario::replacedProcess),
     ACCEPT_BEFORE_PREPARE(Scenario::acceptBeforePrepare),
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
@@ -296,34 +297,5 @@ public enum Scenario {
 
     private static boolean isOld(int worker) {
         return worker == B || worker == C;
-    }
-
-    /**
-     * A has compared its rows with B. Unnoticed by A, B becomes leader and stores a write that is never chosen. A
-     * renews its ballot, and must compare again before it settles. Otherwise B would later take that write for chosen.
-     */
-    private static Optional<String> settledOrphan() {
-        Cooldown never = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
-        ScriptedCluster cluster = new ScriptedCluster(new Maintenance(20, 0, never, never));
-        cluster.lead(A);
-        cluster.worker(A).put("k", "old");
-        cluster.run(500);
-
-        cluster.drop(ScriptedCluster.isolate(A).or(message -> message.isRequest(ReplicaRequest.Accept.class)));
-        cluster.lead(B);
-        cluster.worker(B).put("k", "unchosen");
-        cluster.run(10);
-        cluster.drop(ScriptedCluster.isolate(B));
-        cluster.change(cluster.config().withNextEpoch(), A, A, C);
-        cluster.worker(B).replica().resign("the script says so");
-        cluster.drop(message -> false);
-        cluster.run(2_000);
-
-        cluster.lead(B);
-        Future<OperationResponse> read = cluster.worker(B).get("k");
-        cluster.run(50);
-        return ScriptedWorker.valueOf(read)
-                .filter("unchosen"::equals)
-                .map(value -> "a read returned an unchosen write");
     }
 }

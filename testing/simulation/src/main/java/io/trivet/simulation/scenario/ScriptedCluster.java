@@ -58,6 +58,7 @@ final class ScriptedCluster {
     private final List<Runnable> held = new ArrayList<>();
     private Predicate<Message> dropped = message -> false;
     private Predicate<Message> delayed = message -> false;
+    private Predicate<ReplicaRequest> droppedOwn = request -> false;
     private ClusterMap map;
 
     /** Starts with A, B and C as the replicas. */
@@ -120,6 +121,11 @@ final class ScriptedCluster {
         dropped = filter;
     }
 
+    /** Drops a worker's requests to its own replica, which {@link #drop} and {@link #hold} leave alone. */
+    void dropOwn(Predicate<ReplicaRequest> filter) {
+        droppedOwn = filter;
+    }
+
     /** Matches every message from or to this worker. */
     static Predicate<Message> isolate(int number) {
         return message -> message.from() == number || message.to() == number;
@@ -170,7 +176,9 @@ final class ScriptedCluster {
 
     private void transmit(Message message, Runnable arrive) {
         if (message.from() == message.to()) {
-            arrive.run();
+            if (!droppedOwn.test(message.request())) {
+                arrive.run();
+            }
         } else if (delayed.test(message)) {
             held.add(arrive);
         } else if (!dropped.test(message)) {
@@ -190,6 +198,6 @@ final class ScriptedCluster {
         ConsensusSettings.Retention retention = new ConsensusSettings.Retention(60_000, 3_600_000, 100_000);
         ConsensusSettings.Times times = new ConsensusSettings.Times(20, 200, 8, 300, 2_000, 40, maintenance, retention);
         return new ConsensusSettings(
-                times, new ConsensusSettings.Limits(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 100, 10));
+                times, new ConsensusSettings.Limits(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 10, 10));
     }
 }
