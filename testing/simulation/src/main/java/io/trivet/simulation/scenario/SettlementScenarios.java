@@ -74,8 +74,8 @@ final class SettlementScenarios {
     }
 
     /**
-     * Five replicas vote. While A waits in a comparison with B, B writes with D and E. A renews its ballot, and its pass
-     * continues with C. A and C are equal, but both lack the write, so that comparison must not count.
+     * Five replicas vote. While A waits in a comparison with B, B writes with D and E. A renews its ballot, and its
+     * pass continues with C. A and C are equal, but both lack the write, so that comparison must not count.
      */
     static Optional<String> unverifiedComparison() {
         ScriptedCluster cluster = withoutScrub();
