@@ -2,6 +2,7 @@ package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.core.FutureSequence;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ final class DataLoader {
     private final int batchSize;
     private final BulkStore store;
     private final String value;
-    private final AtomicInteger nextBatch = new AtomicInteger();
+
     private final AtomicInteger storedKeys = new AtomicInteger();
 
     DataLoader(BenchmarkContext context, DataSet data, String storeName, int maxBatchSize, BulkStore store) {
@@ -37,25 +38,22 @@ final class DataLoader {
     /** Blocks until all keys are stored. */
     void run() {
         List<Future<Void>> writers = IntStream.range(0, PARALLEL_BATCHES)
-                .mapToObj(i -> writeRemaining())
+                .mapToObj(writer -> IntStream.iterate(
+                        writer, batch -> batch * batchSize < data.keys(), batch -> batch + PARALLEL_BATCHES))
+                .map(batches -> FutureSequence.forEach(batches.boxed().toList(), this::writeBatch))
                 .toList();
         context.await("Loading " + storeName, TIMEOUT, Future.all(writers));
     }
 
-    private Future<Void> writeRemaining() {
-        int batch = nextBatch.getAndIncrement();
+    private Future<Void> writeBatch(int batch) {
         int first = batch * batchSize;
-        if (first >= data.keys()) {
-            return Future.succeededFuture();
-        }
         List<String> keys = IntStream.range(first, Math.min(first + batchSize, data.keys()))
                 .filter(data::isPreloaded)
                 .mapToObj(data::key)
                 .toList();
-        return write(batch, keys, MAX_ATTEMPTS).compose(ignored -> {
+        return write(batch, keys, MAX_ATTEMPTS).onSuccess(ignored -> {
             int stored = storedKeys.addAndGet(keys.size());
             context.showProgress("Loading %s: %,d of %,d keys".formatted(storeName, stored, data.keys()));
-            return writeRemaining();
         });
     }
 
