@@ -20,15 +20,19 @@ import io.trivet.http.endpoint.KeyEndpoints;
 import io.trivet.http.endpoint.LongPollEndpoint;
 import io.trivet.http.endpoint.MonitoringEndpoints;
 import io.trivet.http.endpoint.PartitionEndpoint;
+import io.trivet.http.endpoint.PrefixEndpoints;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.endpoint.RecoverEndpoint;
 import io.trivet.http.endpoint.RoutingEndpoint;
 import io.trivet.http.endpoint.TextApiEndpoints;
 import io.trivet.http.endpoint.WatchEndpoint;
+import io.trivet.http.lock.LockEndpoints;
+import io.trivet.http.lock.LockParameters;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.Route;
+import io.trivet.http.server.Route.Disconnects;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.server.Route.Kind;
 import io.trivet.http.service.AcksAllWaiter;
@@ -55,6 +59,7 @@ final class ApiRoutes {
     private final MemoryBudget memory;
     private final BackupEndpoints backups;
     private final KeyValueService service;
+    private final LockEndpoints locks;
     private final AcksAllWaiter replication;
     private final JsonParserThread parser;
     private final ApiRouter router;
@@ -76,12 +81,14 @@ final class ApiRoutes {
         this.memory = shared.shareOfClientMemory();
         this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
         this.service = new KeyValueService(backend, settings);
+        this.locks = new LockEndpoints(service, watchService, scheduler, shared.lockWaiters);
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
     }
 
     void addAll(byte[] openApi) {
         addNativeApi();
+        addLocks();
         addJsonApi();
         addTextApi();
         addClusterStatus();
@@ -93,18 +100,63 @@ final class ApiRoutes {
     private void addNativeApi() {
         KeyEndpoints keys = new KeyEndpoints(service, replication);
         String key = "/v1/kv/{key}";
-        router.add(Route.of(GET, key, Kind.DATA, Privilege.KEYS, new LongPollEndpoint(keys::get, watchService, vertx))
-                .withParameters("consistency", "worker", "timeout", LongPollEndpoint.WAIT)
-                .withWaitParameter(LongPollEndpoint.WAIT));
+        noticing(
+                Disconnects.NOTICED_WHILE_WAITING,
+                GET,
+                key,
+                new LongPollEndpoint(keys::get, KeyEndpoints::key, watchService, vertx),
+                "consistency",
+                "worker",
+                "timeout",
+                "wait");
         data(PUT, key, settings.sizes().value(), keys::put, "ttl", "acks", "timeout");
         data(DELETE, key, keys::delete, "timeout");
-        data(POST, key + "/increment", keys::postIncrement, "by", "acks", "timeout", "increment", "touch", "ttl");
-        data(POST, key, keys::post, "increment", "touch", "ttl", "acks", "timeout");
+        data(
+                POST,
+                key + "/increment",
+                keys::postIncrement,
+                "by",
+                "acks",
+                "timeout",
+                "increment",
+                "touch",
+                "ttl",
+                "max");
+        data(POST, key, keys::post, "increment", "touch", "ttl", "max", "acks", "timeout");
         data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "timeout");
+        PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
+        noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");
+        data(GET, "/v1/count", prefixes::count, "prefix", "after", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
                 .withParameters("prefix", "values", "since", "heartbeat"));
+    }
+
+    private void addLocks() {
+        String lock = "/v1/locks/{name}";
+        noticing(
+                Disconnects.NOTICED,
+                POST,
+                lock,
+                locks::acquire,
+                "prefix",
+                "lease",
+                "permits",
+                "owner",
+                "timeout",
+                "wait");
+        data(PUT, lock, locks::renew, "prefix", LockParameters.LEASE_ID, "timeout");
+        data(DELETE, lock, locks::release, "prefix", LockParameters.LEASE_ID, "timeout");
+        noticing(
+                Disconnects.NOTICED_WHILE_WAITING,
+                GET,
+                lock,
+                new LongPollEndpoint(locks::show, LockParameters::key, watchService, vertx),
+                "prefix",
+                "timeout",
+                "wait");
+        data(GET, "/v1/locks", locks::list, "prefix", "after", "limit", "timeout");
     }
 
     private void addJsonApi() {
@@ -189,6 +241,13 @@ final class ApiRoutes {
         router.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
                 .withParameters(parameters)
                 .withBodyLimit(maxBodyBytes));
+    }
+
+    private void noticing(
+            Disconnects disconnects, HttpMethod method, String path, Endpoint endpoint, String... parameters) {
+        router.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
+                .withParameters(parameters)
+                .withDisconnects(disconnects));
     }
 
     private void admin(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {

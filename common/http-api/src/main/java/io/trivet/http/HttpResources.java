@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
@@ -43,6 +44,7 @@ public final class HttpResources {
     final RebalanceEstimator rebalance = new RebalanceEstimator(System::nanoTime);
 
     final BackupEndpoints.NodeState backups = new BackupEndpoints.NodeState();
+    final LongAdder lockWaiters = new LongAdder();
     private final MemoryBudget clients;
     private final List<HttpDispatcher> dispatchers = new CopyOnWriteArrayList<>();
     private final List<RequestQueue> queues = new CopyOnWriteArrayList<>();
@@ -94,6 +96,7 @@ public final class HttpResources {
                 connections.budget()::closed);
         telemetry.counter("http.refused", "Requests rejected because this node was overloaded", requestMemory::refused);
         telemetry.counter("http.fast", "Plain requests for keys that took the fast path", this::fastRequests);
+        telemetry.gauge("lock.waiters", "Requests that wait for a lock", lockWaiters::sum);
         backups.registerMetrics(telemetry);
     }
 

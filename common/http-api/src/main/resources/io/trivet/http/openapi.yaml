@@ -28,6 +28,8 @@ security:
 tags:
   - name: keys
     description: The native API
+  - name: locks
+    description: Locks, semaphores and leader election
   - name: json
     description: The JSON API
   - name: text
@@ -157,8 +159,8 @@ paths:
       operationId: postKey
       summary: Increment a counter, or set a new time to live
       description: |
-        Use either `increment` or `touch`. `increment` adds to a decimal value and keeps its time to live; a missing key
-        counts as 0. `touch` sets a new time to live and keeps the value and its ETag.
+        Use either `increment` or `touch`. `increment` adds to a decimal value; a missing key counts as 0. Its `ttl`
+        applies only if it creates the key. `touch` sets a new time to live and keeps the value and its ETag.
       parameters:
         - name: increment
           in: query
@@ -172,6 +174,7 @@ paths:
           schema: { type: string, const: '' }
           allowEmptyValue: true
         - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Max'
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
@@ -182,7 +185,7 @@ paths:
         '201': { $ref: '#/components/responses/CounterCreated' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
-        '409': { $ref: '#/components/responses/NotANumber' }
+        '409': { $ref: '#/components/responses/NotIncremented' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
@@ -212,6 +215,7 @@ paths:
           schema: { type: string, const: '' }
           allowEmptyValue: true
         - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Max'
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
@@ -222,7 +226,7 @@ paths:
         '201': { $ref: '#/components/responses/CounterCreated' }
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
-        '409': { $ref: '#/components/responses/NotANumber' }
+        '409': { $ref: '#/components/responses/NotIncremented' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
@@ -264,6 +268,185 @@ paths:
                     modified_at: '2026-01-01T00:00:00Z'
                     value: { text: hello }
                 next: AXVzZXJzLzE
+        '400': { $ref: '#/components/responses/Malformed' }
+        '503': { $ref: '#/components/responses/NotDone' }
+    delete:
+      tags: [keys]
+      operationId: deletePrefix
+      summary: Delete the keys with a prefix
+      description: |
+        Deletes the keys one by one, for half of the timeout and up to about 10,000 keys. Continue until `next` is absent.
+        Keys that others write meanwhile may stay. After a 504, some keys may be deleted; repeat the request.
+      parameters:
+        - name: prefix
+          in: query
+          required: true
+          schema: { type: string, minLength: 1 }
+          example: tmp/
+        - $ref: '#/components/parameters/After'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: The number of keys that this request has deleted
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [deleted]
+                properties:
+                  deleted: { type: integer }
+                  next: { $ref: '#/components/schemas/Next' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/Unknown' }
+  /v1/count:
+    get:
+      tags: [keys]
+      operationId: countKeys
+      summary: Count the keys with a prefix
+      description: Counts for half of the timeout. Continue until `next` is absent, and add up the counts.
+      parameters:
+        - name: prefix
+          in: query
+          description: Only keys with this prefix
+          schema: { type: string }
+          example: users/
+        - $ref: '#/components/parameters/After'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: The number of keys that this request has counted
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [count]
+                properties:
+                  count: { type: integer, format: int64 }
+                  next: { $ref: '#/components/schemas/Next' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '503': { $ref: '#/components/responses/NotDone' }
+  /v1/locks/{name}:
+    parameters:
+      - name: name
+        in: path
+        required: true
+        description: The lock's name, percent-encoded. The prefix and the name together are its key.
+        schema: { type: string, minLength: 1 }
+        example: nightly
+      - $ref: '#/components/parameters/LockPrefix'
+      - $ref: '#/components/parameters/Timeout'
+    post:
+      tags: [locks]
+      operationId: acquireLock
+      summary: Acquire a lock, a permit or a leadership
+      description: |
+        Waiters are served in the order of their arrival. A waiter that disconnects leaves the queue. To wait longer, or
+        after a failure, repeat the request within 5 s with the same `Idempotency-Key`. You then keep your place.
+      parameters:
+        - name: lease
+          in: query
+          description: How long you hold the lock without a renewal, from 1s to 1d
+          schema: { type: string, default: 15s }
+        - name: wait
+          in: query
+          description: How long to wait for your turn, up to 30s
+          schema: { type: string, default: 0s }
+        - name: permits
+          in: query
+          description: The most holders at a time. If holders disagree, the lowest number counts.
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 1 }
+        - name: owner
+          in: query
+          description: A text that others can read, such as your address
+          schema: { type: string, maxLength: 512 }
+        - name: Idempotency-Key
+          in: header
+          description: A UUID of any version, which becomes the lease id. Use a new UUID for each acquisition.
+          schema: { type: string, format: uuid }
+      responses:
+        '200':
+          description: You hold the lock
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Lease' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NotAcquired' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/Unknown' }
+    put:
+      tags: [locks]
+      operationId: renewLease
+      summary: Renew a lease for its whole length
+      parameters:
+        - $ref: '#/components/parameters/LeaseId'
+      responses:
+        '200':
+          description: You still hold the lock
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Lease' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '404': { $ref: '#/components/responses/NoSuchLease' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/Unknown' }
+    delete:
+      tags: [locks]
+      operationId: releaseLock
+      summary: Release a lock
+      parameters:
+        - $ref: '#/components/parameters/LeaseId'
+      responses:
+        '204':
+          description: The lease has ended
+        '400': { $ref: '#/components/responses/Malformed' }
+        '404': { $ref: '#/components/responses/NoSuchLease' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/Unknown' }
+    get:
+      tags: [locks]
+      operationId: getLock
+      summary: Show the holders and the waiters
+      parameters:
+        - name: wait
+          in: query
+          description: Waits from 100ms to 30s until the holders differ from those of the ETag in `If-None-Match`
+          schema: { type: string }
+        - $ref: '#/components/parameters/IfNoneMatch'
+      responses:
+        '200':
+          description: The lock. A free lock has no holders.
+          headers:
+            ETag: { $ref: '#/components/headers/ETag' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Lock' }
+        '304':
+          description: The holders have not changed during the wait
+        '400': { $ref: '#/components/responses/Malformed' }
+        '503': { $ref: '#/components/responses/NotDone' }
+  /v1/locks:
+    get:
+      tags: [locks]
+      operationId: listLocks
+      summary: List the locks that are in use
+      description: A page may be shorter than `limit`, or empty. Continue until `next` is absent.
+      parameters:
+        - $ref: '#/components/parameters/LockPrefix'
+        - $ref: '#/components/parameters/After'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [locks]
+                properties:
+                  locks: { type: array, items: { $ref: '#/components/schemas/Lock' } }
+                  next: { $ref: '#/components/schemas/Next' }
         '400': { $ref: '#/components/responses/Malformed' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/watch:
@@ -1256,6 +1439,21 @@ components:
       description: The time to live, from 1ms to 36500d
       schema: { type: string, pattern: '^([0-9]{1,15}(ms|s|m|h|d))+$' }
       example: 60s
+    Max:
+      name: max
+      in: query
+      description: An increment that would raise the counter above this number gets 409
+      schema: { type: integer, format: int64 }
+    LockPrefix:
+      name: prefix
+      in: query
+      description: The start of the lock's key, which decides the permission. It ends with a slash.
+      schema: { type: string, default: locks/ }
+    LeaseId:
+      name: lease_id
+      in: query
+      required: true
+      schema: { type: string, format: uuid }
     Acks:
       name: acks
       in: query
@@ -1581,8 +1779,20 @@ components:
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
-    NotANumber:
-      description: The value is not a 64-bit decimal integer, or the sum would overflow. Nothing was changed.
+    NotAcquired:
+      description: Others hold the lock or wait for it (`lock-timeout`), or its key has an ordinary value (`not-a-lock`)
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+    NoSuchLease:
+      description: The lease has expired or was released. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+    NotIncremented:
+      description: |
+        The sum would exceed `max` (`limit-exceeded`), or the value or the sum is not a 64-bit decimal integer
+        (`not-a-number`). Nothing was changed. If a counter at its limit expires, `Retry-After` says when.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -1672,6 +1882,8 @@ components:
         risk: { type: string, description: What the unconfirmed command could lose }
         subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
         index: { type: integer, description: The position of the malformed operation in a batch }
+        expires_in_ms: { type: integer, description: The time until a counter at its limit expires }
+        lease_id: { type: string, format: uuid, description: The Idempotency-Key with which you keep your place at a lock }
     ProblemType:
       description: Stable identifiers that programs can rely on
       enum:
@@ -1693,9 +1905,13 @@ components:
         - urn:trivet:problem:no-such-key
         - urn:trivet:problem:no-such-path
         - urn:trivet:problem:no-such-worker
+        - urn:trivet:problem:no-such-lease
         - urn:trivet:problem:method-not-allowed
         - urn:trivet:problem:content-too-slow
         - urn:trivet:problem:not-a-number
+        - urn:trivet:problem:limit-exceeded
+        - urn:trivet:problem:lock-timeout
+        - urn:trivet:problem:not-a-lock
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused
         - urn:trivet:problem:command-outdated
@@ -1753,6 +1969,40 @@ components:
         modified_at: { type: string, format: date-time }
         expires_at: { type: string, format: date-time }
         value: { $ref: '#/components/schemas/Value' }
+    Lease:
+      type: object
+      required: [name, lease_id, fencing_number, permit]
+      properties:
+        name: { type: string }
+        lease_id: { type: string, format: uuid }
+        fencing_number: { type: integer, format: int64, description: Above the numbers of all earlier holders }
+        permit: { type: integer, description: 'The permit of a semaphore, counted from 0' }
+        waited_ms: { type: integer, description: The lease has started at least this long after you sent the request }
+    Lock:
+      type: object
+      required: [name, holders, waiters]
+      properties:
+        name: { type: string }
+        holders:
+          type: array
+          items:
+            type: object
+            required: [lease_id, owner, fencing_number, permit, expires_at]
+            properties:
+              lease_id: { type: string, format: uuid }
+              owner: { type: string }
+              fencing_number: { type: integer, format: int64 }
+              permit: { type: integer }
+              expires_at: { type: string, format: date-time }
+        waiters:
+          type: array
+          description: In the order in which they will be served
+          items:
+            type: object
+            required: [lease_id, owner]
+            properties:
+              lease_id: { type: string, format: uuid }
+              owner: { type: string }
     Batch:
       type: object
       required: [operations]
@@ -1769,23 +2019,25 @@ components:
       additionalProperties: false
       properties:
         op:
-          enum: [get, put, delete, restore]
+          enum: [get, put, delete, increment, touch, restore]
           description: A restore is a put of a value from a backup. It takes `version` and `expires_at` instead of `ttl`.
         key: { type: string, minLength: 1 }
         value: { $ref: '#/components/schemas/Value' }
         type:
           type: string
           description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
-        ttl: { type: string, description: The time to live of a put }
+        ttl: { type: string, description: 'The time to live of a put, a touch or a new counter' }
+        by: { type: integer, format: int64, default: 1, description: The amount of an increment }
+        max: { type: integer, format: int64, description: The limit of an increment }
         version:
           type: integer
           format: int64
           minimum: 1
           description: The version after a restore. If the key has reached this version, it gets its next version.
         expires_at: { type: string, format: date-time, description: When a restored key expires }
-        if_match: { type: string, description: The If-Match header of a put or delete }
-        if_none_match: { type: string, description: The If-None-Match header of a put or delete }
-        idempotency_key: { type: string, format: uuid, description: The Idempotency-Key header of a put or delete }
+        if_match: { type: string, description: The If-Match header of a write }
+        if_none_match: { type: string, description: The If-None-Match header of a write }
+        idempotency_key: { type: string, format: uuid, description: The Idempotency-Key header of a write }
     BatchResults:
       type: object
       required: [results]
@@ -1803,6 +2055,7 @@ components:
               etag: { $ref: '#/components/schemas/Etag' }
               version: { $ref: '#/components/schemas/Version' }
               fencing_number: { type: integer, format: int64, description: As in the header Trivet-Fencing-Number }
+              counter: { type: integer, format: int64, description: The sum after an increment }
               type: { type: string }
               value: { $ref: '#/components/schemas/Value' }
               expires_at: { type: string, format: date-time }

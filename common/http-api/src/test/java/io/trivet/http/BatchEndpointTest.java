@@ -233,7 +233,10 @@ class BatchEndpointTest {
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"type\":\"x\"}]}",
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"if_match\":\"x\"}]}",
                 "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"},\"idempotency_key\":\"x\"}]}",
-                "{\"operations\":[{\"op\":\"increment\",\"key\":\"a\"}]}",
+                "{\"operations\":[{\"op\":\"append\",\"key\":\"a\"}]}",
+                "{\"operations\":[{\"op\":\"touch\",\"key\":\"a\"}]}",
+                "{\"operations\":[{\"op\":\"delete\",\"key\":\"a\",\"by\":1}]}",
+                "{\"operations\":[{\"op\":\"increment\",\"key\":\"a\",\"value\":{\"text\":\"1\"}}]}",
             })
     void oneMalformedOperationRejectsTheBatch(String content) {
         int before = SERVER.workers.sends.get();

@@ -198,6 +198,7 @@ class ClusterEndpointsTest {
         assertEquals(
                 Set.of(
                         "backups.running",
+                        "lock.waiters",
                         "backup.last.success.timestamp.seconds",
                         "http.requests.active",
                         "http.requests.limit",

@@ -58,11 +58,11 @@ class CounterAndTtlTest {
                 "/v1/kv/n?increment=9223372036854775808",
                 "/v1/kv/n?increment=%D9%A1",
                 "/v1/kv/n?increment=1&touch&ttl=1s",
-                "/v1/kv/n?increment=1&ttl=1s",
+                "/v1/kv/n?increment=1&max=x",
+                "/v1/kv/n?touch&ttl=1s&max=1",
                 "/v1/kv/n?touch",
                 "/v1/kv/n?touch&ttl=0s",
                 "/v1/kv/n/increment?by=x",
-                "/v1/kv/n/increment?ttl=1s",
                 "/v1/kv/n/m/increment",
                 "/v1/kv/n?increment=1&acks=none",
             })
@@ -78,6 +78,23 @@ class CounterAndTtlTest {
         SERVER.put("/v1/kv/n", "9223372036854775807").is(200);
         SERVER.post("/v1/kv/n?increment=1").problem(409, "not-a-number");
         SERVER.get("/v1/kv/n").hasBody("9223372036854775807");
+    }
+
+    @Test
+    void aCounterWithATtlAndAMaximumLimitsARate() {
+        String limited = "/v1/kv/n?increment=2&ttl=1h&max=4";
+        SERVER.post(limited).is(201).hasBody("2");
+        SERVER.workers.clockAhead.set(1_800_000);
+        SERVER.post(limited).is(200).hasBody("4");
+
+        RawHttpResponse refused = SERVER.post(limited).problem(409, "limit-exceeded");
+        assertEquals(1_800, Integer.parseInt(refused.header("retry-after").orElseThrow()), 60);
+        SERVER.post("/v1/kv/n/increment?by=-1&max=1").is(200).hasBody("3");
+        SERVER.post("/v1/kv/new?increment=2&max=1")
+                .problem(409, "limit-exceeded")
+                .hasNo("retry-after");
+        SERVER.workers.clockAhead.set(3_600_001);
+        SERVER.post(limited).is(201).hasBody("2");
     }
 
     @Test

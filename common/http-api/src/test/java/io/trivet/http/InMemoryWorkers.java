@@ -1,15 +1,20 @@
 package io.trivet.http;
 
+import io.trivet.core.consensus.leader.WriteBatchApplier;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.VectorClock;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -23,6 +28,9 @@ import java.util.function.BiConsumer;
 
 /** Fakes all workers with one in-memory map. Tests control how they respond. */
 final class InMemoryWorkers implements WorkerClient {
+    private static final Ballot BALLOT = Ballot.of(1, 1, 0);
+    private static final KeyState NOTHING = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+
     enum Behavior {
         HEALTHY,
         /** Neither applies the operation nor responds. */
@@ -83,26 +91,29 @@ final class InMemoryWorkers implements WorkerClient {
 
     private OperationOutcome outcome(Operation operation, boolean mayBeDuplicate) {
         Bytes key = operation.key();
-        KeyState before = alive(key);
+        KeyState before = states.getOrDefault(key, NOTHING);
         if (operation.isRead()) {
-            int size = before.content().length();
-            if (!((Action.Get) operation.action()).accepts(size)) {
-                return new OperationOutcome.TooLarge(size);
+            if (!before.isPresent() || before.isExpired(wallClock())) {
+                return new OperationOutcome.Found(Optional.empty());
             }
-            return new OperationOutcome.Found(before.isPresent() ? row(key) : Optional.empty());
+            int size = before.content().length();
+            return ((Action.Get) operation.action()).accepts(size)
+                    ? new OperationOutcome.Found(row(key))
+                    : new OperationOutcome.TooLarge(size);
         }
-        InMemoryOperation application = new InMemoryOperation(before, steps.incrementAndGet(), wallClock());
-        OperationOutcome outcome = application.apply(operation, mayBeDuplicate);
-        states.put(key, application.state());
-        if (!application.state().etag().equals(before.etag())) {
-            onChange.accept(key, row(key).orElseThrow());
+        WriteBatchApplier batch =
+                new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClock(), BALLOT, steps.get(), before, 0);
+        batch.expireIfDue();
+        OperationOutcome outcome = batch.apply(operation, mayBeDuplicate);
+        if (batch.hasChanges()) {
+            Row row = batch.toRow(answered -> false);
+            steps.set(row.stamp().step());
+            states.put(key, row.state());
+            if (!row.state().etag().equals(before.etag())) {
+                onChange.accept(key, row);
+            }
         }
         return outcome;
-    }
-
-    private KeyState alive(Bytes key) {
-        KeyState state = states.getOrDefault(key, InMemoryOperation.NOTHING);
-        return state.isExpired(wallClock()) ? InMemoryOperation.gone(state) : state;
     }
 
     /** Returns the stored row, even if it has expired. */
@@ -111,7 +122,6 @@ final class InMemoryWorkers implements WorkerClient {
     }
 
     private RowStamp stamp(KeyState state) {
-        return new RowStamp(
-                InMemoryOperation.BALLOT, Math.max(steps.get(), state.etag().step()));
+        return new RowStamp(BALLOT, Math.max(steps.get(), state.etag().step()));
     }
 }

@@ -109,7 +109,9 @@ class OpenApiTest {
         eachOperation(operation -> {
             Route route = route(operation);
             boolean write = route.privilege() == Privilege.ADMIN
-                    || operation.node().path("parameters").toString().contains("IdempotencyKey");
+                    || route.kind() == Route.Kind.DATA
+                            && !operation.method().equals("get")
+                            && !operation.path().equals("/v1/batch");
             JsonNode responses = operation.node().get("responses");
             assertEquals(write, responses.has("504"), operation.name());
             assertTrue(route.kind() != Route.Kind.DATA && !write || responses.has("503"), operation.name());
@@ -160,6 +162,7 @@ class OpenApiTest {
     @Test
     void answersAreAsDescribed() {
         SERVER.put("/v1/kv/a?ttl=1h", "1").is(201);
+        SERVER.post("/v1/locks/a?lease=1h").is(200);
         SERVER.put("/kv/b", "{\"value\":1}").is(201);
         for (String path : List.of(
                 "/v1/cluster",
@@ -175,6 +178,8 @@ class OpenApiTest {
                 "/health/live",
                 "/health/ready",
                 "/v1/kv?values=true",
+                "/v1/count",
+                "/v1/locks",
                 "/kv?key=a",
                 "/keys")) {
             RawHttpResponse answer = SERVER.get(path).is(200);

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class RoutePermissionsTest {
     private static final String EVERYONE = "client reader writer viewer auditor limited operator backup";
     private static final String VALUE = "7070707070";
+    private static final String LEASE = UUID.randomUUID().toString();
     private static final UserDirectory USERS = SampleUsers.directory(SampleUsers.ALL);
     private static final HttpTestServer SERVER = new HttpTestServer(
             HttpApiSettings.DEFAULTS,
@@ -46,6 +48,14 @@ final class RoutePermissionsTest {
             READ GET /v1/kv?prefix={key}&values=true
             READ_ALL GET /v1/kv?prefix=own
             READ_ALL GET /v1/kv
+            READ GET /v1/count?prefix={key}
+            READ_WRITE DELETE /v1/kv?prefix={key}
+            READ_WRITE POST /v1/locks/{name}?prefix={key}/&permits=2
+            WRITE PUT /v1/locks/{name}?prefix={key}/&lease_id={lease}
+            WRITE DELETE /v1/locks/{name}?prefix={key}/&lease_id={lease}
+            READ GET /v1/locks/{name}?prefix={key}/
+            READ GET /v1/locks?prefix={key}/
+            READ_WRITE POST /v1/batch {"operations":[{"op":"increment","key":"{key}"}]}
             READ POST /v1/batch {"operations":[{"op":"get","key":"{key}"}]}
             WRITE POST /v1/batch {"operations":[{"op":"put","key":"{key}","value":{"text":"new"}}]}
             WRITE POST /v1/batch {"operations":[{"op":"delete","key":"own-a"},{"op":"delete","key":"{key}"}]}
@@ -119,7 +129,10 @@ final class RoutePermissionsTest {
 
     private record Sample(Rule rule, String method, String target, String body) {
         RawHttpResponse send(String key, String... headers) {
-            String path = target.replace("{key}", key).replace("{id}", "w4");
+            String path = target.replace("{key}", key)
+                    .replace("{id}", "w4")
+                    .replace("{name}", "job")
+                    .replace("{lease}", LEASE);
             byte[] content = body.replace("{key}", key).getBytes(StandardCharsets.UTF_8);
             try (RawHttpClient client = SERVER.connect()) {
                 client.send(HttpTestServer.request(method, path, content, headers));
@@ -197,8 +210,14 @@ final class RoutePermissionsTest {
 
     private static void storeKeys() {
         SERVER.workers.states.clear();
-        SERVER.put("/v1/kv/own-a", VALUE, as(OPERATOR)).is(201);
-        SERVER.put("/v1/kv/other-a", VALUE, as(OPERATOR)).is(201);
+        for (String key : List.of("own-a", "other-a")) {
+            SERVER.put("/v1/kv/" + key, VALUE, as(OPERATOR)).is(201);
+            SERVER.post(
+                            "/v1/locks/job?permits=2&lease=1h&prefix=" + key + "/",
+                            as(OPERATOR),
+                            "Idempotency-Key: " + LEASE)
+                    .is(200);
+        }
     }
 
     private static List<Object> state() {

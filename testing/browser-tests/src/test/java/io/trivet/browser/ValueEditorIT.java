@@ -102,6 +102,16 @@ final class ValueEditorIT {
     }
 
     @Test
+    void theLocksViewFollowsTheHolders() {
+        screen.showView("locks");
+        assertThat(page.locator("#lock-list")).containsText("Nobody holds a lock.");
+        assertTrue(page.request()
+                .post(cluster.url() + "/v1/locks/nightly?lease=1h&owner=Ann")
+                .ok());
+        assertThat(page.locator("#lock-list tbody")).containsText("nightlyAnn");
+    }
+
+    @Test
     void aBinaryValueIsReadOnly() {
         store("text/csv", new byte[] {(byte) 0xff, 0});
         screen.openKey(KEY);

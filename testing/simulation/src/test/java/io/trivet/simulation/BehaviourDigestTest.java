@@ -13,11 +13,11 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("19c6507bc062002f", digest("--seeds", "100"));
+        assertEquals("c7550d99849f88c6", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("05f85a9452fcba2f", digest("--seeds", "30", "--watch"));
+        assertEquals("461e082bdba55240", digest("--seeds", "30", "--watch"));
     }
 }

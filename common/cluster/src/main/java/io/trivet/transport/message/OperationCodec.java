@@ -11,6 +11,7 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action.OnLock;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.RowCodec;
@@ -29,6 +30,10 @@ public final class OperationCodec {
     private static final int DELETE = 2;
     private static final int INCREMENT = 3;
     private static final int TOUCH = 4;
+    private static final int ACQUIRE = 5;
+    private static final int RENEW = 6;
+    private static final int RELEASE = 7;
+    private static final int ABANDON = 8;
 
     // Preconditions
     private static final int MIN_ETAG_BYTES = 9;
@@ -118,9 +123,31 @@ public final class OperationCodec {
         } else if (action instanceof Operation.Action.Increment increment) {
             out.writeByte(INCREMENT);
             out.writeFixed(increment.delta());
+            out.writeVarint(increment.ttlMillis());
+            out.writeFixed(increment.max());
         } else if (action instanceof Operation.Action.Touch touch) {
             out.writeByte(TOUCH);
             out.writeVarint(touch.ttlMillis());
+        } else {
+            writeLockAction(out, (OnLock) action);
+        }
+    }
+
+    private static void writeLockAction(ByteWriter out, OnLock action) {
+        if (action instanceof Operation.Action.Acquire acquire) {
+            out.writeByte(ACQUIRE);
+            out.writeUuid(action.leaseId());
+            out.writeString(acquire.owner());
+            out.writeVarint(acquire.permits());
+            out.writeVarint(acquire.leaseMillis());
+            out.writeVarint(acquire.waitMillis());
+        } else if (action instanceof Operation.Action.Abandon abandon) {
+            out.writeByte(ABANDON);
+            out.writeUuid(action.leaseId());
+            out.writeVarint(abandon.fencingNumber());
+        } else {
+            out.writeByte(action instanceof Operation.Action.Renew ? RENEW : RELEASE);
+            out.writeUuid(action.leaseId());
         }
     }
 
@@ -134,8 +161,18 @@ public final class OperationCodec {
                         in.readVarint(),
                         in.readOptional(from -> new Operation.Action.Saved(from.readVarint(), from.readExpiry())));
             case DELETE -> new Operation.Action.Delete();
-            case INCREMENT -> new Operation.Action.Increment(in.readFixedLong());
+            case INCREMENT -> new Operation.Action.Increment(in.readFixedLong(), in.readVarint(), in.readFixedLong());
             case TOUCH -> new Operation.Action.Touch(in.readVarint());
+            case ACQUIRE ->
+                new Operation.Action.Acquire(
+                        in.readUuid(),
+                        in.readString(),
+                        in.readVarint(OnLock.MAX_PERMITS),
+                        in.readVarint(OnLock.MAX_LEASE_MILLIS),
+                        in.readVarint(Integer.MAX_VALUE));
+            case RENEW -> new Operation.Action.Renew(in.readUuid());
+            case RELEASE -> new Operation.Action.Release(in.readUuid());
+            case ABANDON -> new Operation.Action.Abandon(in.readUuid(), in.readVarint());
             default -> throw malformed("unknown action");
         };
     }

@@ -1,6 +1,7 @@
 package io.trivet.core.data;
 
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * One client operation on one key.
@@ -61,11 +62,46 @@ public record Operation(
 
         record Delete() implements Operation.Action {}
 
-        /** Adds to a decimal value and keeps its time to live. An absent key counts as 0. */
-        record Increment(long delta) implements Operation.Action {}
+        /**
+         * Adds to a decimal value. An absent key counts as 0.
+         *
+         * @param ttlMillis applies only if the increment creates the key; an existing key keeps its expiry
+         * @param max the increment is declined if it would raise the value above this number
+         */
+        record Increment(long delta, long ttlMillis, long max) implements Operation.Action {
+            public Increment(long delta) {
+                this(delta, NO_TTL, Long.MAX_VALUE);
+            }
+        }
 
         /** Sets a new time to live, and keeps the value and its ETag. */
         record Touch(long ttlMillis) implements Operation.Action {}
+
+        /** Changes the lock that is stored in the key. The client chooses a new lease id for each acquisition. */
+        sealed interface OnLock extends Operation.Action {
+            int MAX_PERMITS = 1_000;
+            int MAX_LEASE_MILLIS = 86_400_000;
+
+            UUID leaseId();
+        }
+
+        /** Takes the lock if it is this lease's turn. Otherwise the lease waits in the queue for {@code waitMillis}. */
+        record Acquire(UUID leaseId, String owner, int permits, int leaseMillis, int waitMillis) implements OnLock {
+            public Acquire withWait(int millis) {
+                return new Acquire(leaseId, owner, permits, leaseMillis, millis);
+            }
+        }
+
+        record Renew(UUID leaseId) implements OnLock {}
+
+        record Release(UUID leaseId) implements OnLock {}
+
+        /**
+         * Reports that the client of an {@link Acquire} has disconnected.
+         *
+         * @param fencingNumber that of the grant that could not be delivered, or 0
+         */
+        record Abandon(UUID leaseId, long fencingNumber) implements OnLock {}
 
         /** Returns the expected size of the value if it exceeds {@link KeyState.Content#LARGE_BYTES}, otherwise 0. */
         default int largeBytes() {

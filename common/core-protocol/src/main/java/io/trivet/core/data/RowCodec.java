@@ -35,7 +35,12 @@ public final class RowCodec {
             Kind.PRECONDITION_FAILED,
             Kind.VERSION_CONFLICT,
             Kind.NOT_A_NUMBER,
-            Kind.ANOTHER_REQUEST);
+            Kind.ANOTHER_REQUEST,
+            Kind.LIMIT_EXCEEDED,
+            Kind.LOCK_BUSY,
+            Kind.LOCK_FULL,
+            Kind.NO_SUCH_LEASE,
+            Kind.NOT_A_LOCK);
 
     static final int REPLY_KIND_COUNT = REPLY_KINDS.size();
 

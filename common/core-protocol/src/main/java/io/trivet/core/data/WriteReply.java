@@ -5,8 +5,10 @@ package io.trivet.core.data;
  *
  * @param etag the key's ETag after the write, or {@link RowStamp#NONE} if the key is absent
  * @param version the key's version after the write, or 0 if the key is absent
- * @param counter the new value after an increment, otherwise 0
- * @param fencingNumber the key's fencing number after the write; 0 for a decline
+ * @param counter the new value after an increment, the permit of a lock's holder, or the milliseconds until the expiry
+ *     after {@link Kind#LIMIT_EXCEEDED}; otherwise 0
+ * @param fencingNumber the key's fencing number after the write; 0 for a decline. For a lock, it is the number of the
+ *     lease, and 0 unless the lease holds the lock.
  */
 public record WriteReply(Kind kind, RowStamp etag, long version, long counter, long fencingNumber) {
     /** The order matters: {@link #ABSENT} and all later constants mean that the write was declined. */
@@ -24,7 +26,17 @@ public record WriteReply(Kind kind, RowStamp etag, long version, long counter, l
         /** The value is not a decimal number, or the increment would overflow. */
         NOT_A_NUMBER,
         /** The id was already used for a different request. */
-        ANOTHER_REQUEST;
+        ANOTHER_REQUEST,
+        /** The increment would raise the value above its maximum. */
+        LIMIT_EXCEEDED,
+        /** Others hold the lock or wait for it, and the request does not wait. */
+        LOCK_BUSY,
+        /** The lock has no room for another holder or waiter. */
+        LOCK_FULL,
+        /** The lease does not hold the lock. */
+        NO_SUCH_LEASE,
+        /** The key has an ordinary value. */
+        NOT_A_LOCK;
 
         public boolean isDecline() {
             return compareTo(ABSENT) >= 0;

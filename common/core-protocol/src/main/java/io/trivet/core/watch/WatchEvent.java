@@ -1,10 +1,18 @@
 package io.trivet.core.watch;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import java.util.List;
 
 /** An event for a watcher. Watchers with the same filter receive the same instance, so it is serialized only once. */
 public sealed interface WatchEvent {
+    /** Whether a client that waits for this one key must read it again. */
+    default boolean mayChange(Bytes key) {
+        return this instanceof Changed changed
+                ? changed.changes().stream().anyMatch(change -> change.key().equals(key))
+                : this instanceof Reset || this instanceof Gap;
+    }
+
     /**
      * Every later change will be delivered.
      *

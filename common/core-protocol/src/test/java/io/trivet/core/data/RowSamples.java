@@ -145,7 +145,12 @@ public class RowSamples {
                 Operation.Action.Get::new,
                 () -> new Operation.Action.Put(bytes(), text(), number()),
                 Operation.Action.Delete::new,
-                () -> new Operation.Action.Increment(number()),
+                () -> new Operation.Action.Increment(number(), number(), number()),
+                () -> new Operation.Action.Acquire(
+                        uuid(), "zo\u00eb", random.nextInt(1_001), random.nextInt(86_400_001), random.nextInt(30_001)),
+                () -> new Operation.Action.Renew(uuid()),
+                () -> new Operation.Action.Release(uuid()),
+                () -> new Operation.Action.Abandon(uuid(), number()),
                 () -> new Operation.Action.Touch(number()));
     }
 

@@ -191,7 +191,7 @@ public final class BatchEndpoint implements Endpoint {
             WriteOptions options = new WriteOptions(caller, audit, item.condition(), millis, item.id());
             return service.write(item.key(), item.action(), options).map(receipt -> {
                 audit.ifPresent(write -> write.succeed(BatchResults.statusOf(receipt)));
-                return BatchResults.encode(item.key(), results.ofWrite(receipt));
+                return BatchResults.encode(item.key(), results.ofWrite(item.action(), receipt));
             });
         }
 

@@ -31,7 +31,7 @@ final class BatchParser {
 
     private static final Instant LAST_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
     private static final String FIELDS =
-            "op, key, value, type, ttl, version, expires_at, if_match, if_none_match and idempotency_key";
+            "op, key, value, type, ttl, by, max, version, expires_at, if_match, if_none_match and idempotency_key";
 
     private final JsonReader input;
     private final int maxValueBytes;
@@ -40,6 +40,8 @@ final class BatchParser {
     private Optional<Bytes> value = Optional.empty();
     private Optional<String> type = Optional.empty();
     private Optional<Long> ttl = Optional.empty();
+    private Optional<Long> by = Optional.empty();
+    private Optional<Long> max = Optional.empty();
     private Optional<Long> version = Optional.empty();
     private Optional<Long> expiresAt = Optional.empty();
     private Optional<String> ifMatch = Optional.empty();
@@ -93,6 +95,8 @@ final class BatchParser {
             case "value" -> input.object("'value'", this::readValue);
             case "type" -> type = Optional.of(RequestFieldParser.mediaType(input.string(name)));
             case "ttl" -> ttl = Optional.of(RequestFieldParser.ttlMillis(input.string(name)));
+            case "by" -> by = Optional.of(input.integer(name));
+            case "max" -> max = Optional.of(input.integer(name));
             case "version" -> version = Optional.of(input.integer(name));
             case "expires_at" -> expiresAt = Optional.of(parseTime(input.string(name)));
             case "if_match" -> ifMatch = Optional.of(input.string(name));
@@ -145,20 +149,34 @@ final class BatchParser {
     }
 
     private Action action() {
-        boolean stores = value.isPresent() || type.isPresent() || ttl.isPresent();
+        boolean hasValue = value.isPresent() || type.isPresent();
+        boolean stores = hasValue || ttl.isPresent();
         boolean writes = stores || ifMatch.isPresent() || ifNoneMatch.isPresent() || id.isPresent();
         if ((version.isPresent() || expiresAt.isPresent()) && !op.equals("restore")) {
             throw JsonReader.malformed("Only a restore accepts 'version' and 'expires_at'.");
+        }
+        if ((by.isPresent() || max.isPresent()) && !op.equals("increment")) {
+            throw JsonReader.malformed("Only an increment accepts 'by' and 'max'.");
         }
         return switch (op) {
             case "put" -> put(Optional.empty());
             case "restore" ->
                 requireValid(
                         ttl.isEmpty(), "A restore takes 'expires_at' instead of 'ttl'.", put(Optional.of(saved())));
+            case "increment" ->
+                requireValid(
+                        !hasValue,
+                        "An increment takes 'by' instead of 'value' and 'type'.",
+                        new Action.Increment(by.orElse(1L), ttl.orElse(Action.NO_TTL), max.orElse(Long.MAX_VALUE)));
+            case "touch" ->
+                requireValid(
+                        !hasValue && ttl.isPresent(),
+                        "A touch needs 'ttl', and does not accept 'value' or 'type'.",
+                        new Action.Touch(ttl.orElse(Action.NO_TTL)));
             case "delete" ->
                 requireValid(!stores, "A delete does not accept 'value', 'type' or 'ttl'.", new Action.Delete());
             case "get" -> requireValid(!writes, "A get accepts only 'key'.", new Action.Get());
-            default -> throw JsonReader.malformed("'op' must be get, put, delete or restore.");
+            default -> throw JsonReader.malformed("'op' must be get, put, delete, increment, touch or restore.");
         };
     }
 

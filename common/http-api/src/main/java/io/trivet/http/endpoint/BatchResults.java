@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.WriteReply;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
@@ -62,13 +63,16 @@ final class BatchResults {
         return receipt.reply().kind() == WriteReply.Kind.DELETED ? 204 : receipt.created() ? 201 : 200;
     }
 
-    JsonObject ofWrite(WriteReceipt receipt) {
+    JsonObject ofWrite(Action action, WriteReceipt receipt) {
         WriteReply reply = receipt.reply();
         JsonObject result = new JsonObject()
                 .put(STATUS, statusOf(receipt))
                 .put("operation", receipt.id().toString())
                 .put("replica", receipt.replica())
                 .put("fencing_number", reply.fencingNumber());
+        if (action instanceof Action.Increment) {
+            result.put("counter", reply.counter());
+        }
         return reply.version() == 0
                 ? result
                 : result.put("etag", EntityTags.format(reply.etag())).put("version", reply.version());

@@ -34,8 +34,8 @@ public final class KeyEndpoints {
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
     private static final Set<String> TOUCH_PARAMETERS = Set.of(TOUCH, "ttl", "timeout");
-    private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "acks", "timeout");
-    private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "acks", "timeout");
+    private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "ttl", "max", "acks", "timeout");
+    private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "ttl", "max", "acks", "timeout");
 
     private final KeyValueService service;
     private final AcksAllWaiter replication;
@@ -94,12 +94,15 @@ public final class KeyEndpoints {
 
     private Future<ApiResponse> increment(ApiRequest request, String deltaParameter) {
         Bytes key = key(request);
-        long delta = request.query()
-                .get(deltaParameter)
-                .filter(text -> !text.isEmpty())
-                .map(KeyEndpoints::parseDelta)
-                .orElse(1L);
-        return writeWithAcks(key, new Action.Increment(delta), request, receipt -> {
+        QueryParameters query = request.query();
+        Action increment = new Action.Increment(
+                query.get(deltaParameter)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> number(deltaParameter, text))
+                        .orElse(1L),
+                RequestFieldParser.ttlMillis(query).orElse(Action.NO_TTL),
+                query.get("max").map(text -> number("max", text)).orElse(Long.MAX_VALUE));
+        return writeWithAcks(key, increment, request, receipt -> {
             String counter = Long.toString(receipt.reply().counter());
             return ApiResponse.text(receipt.created() ? 201 : 200, counter);
         });
@@ -134,17 +137,8 @@ public final class KeyEndpoints {
         return acks.isPresent();
     }
 
-    private static long parseDelta(String text) {
-        String rule = "The increment must be a 64-bit decimal integer, such as 1 or -5.";
-        // Long.parseLong also accepts digits of other scripts.
-        if (text.chars().anyMatch(c -> c >= 0x7F)) {
-            throw malformed(rule);
-        }
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException invalid) {
-            throw malformed(rule);
-        }
+    private static long number(String name, String text) {
+        return RequestFieldParser.integer(name, text, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     /** Lists keys in byte order. The list is not a snapshot, not even within a page. */
@@ -180,7 +174,7 @@ public final class KeyEndpoints {
         return Instant.ofEpochMilli(wallClock).toString();
     }
 
-    private static Bytes key(ApiRequest request) {
+    public static Bytes key(ApiRequest request) {
         return RequestFieldParser.keyFromPath(request.pathVariable());
     }
 

@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.Route.WAIT;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
@@ -23,13 +25,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Adds long polling to {@code GET /v1/kv/{key}}. With {@code ?wait=30s}, the response is held back until the key
+ * Adds long polling to the read of a key or a lock. With {@code ?wait=30s}, the response is held back until the key
  * changes or the time is up.
  */
 public final class LongPollEndpoint implements Endpoint {
-    public static final String WAIT = "wait";
 
     private final Endpoint read;
+    private final Function<ApiRequest, Bytes> keyOf;
     private final WatchService watchService;
     private final Vertx vertx;
     private final LongPollReadQueue reads;
@@ -37,7 +39,8 @@ public final class LongPollEndpoint implements Endpoint {
     /**
      * @param read performs a normal read
      */
-    public LongPollEndpoint(Endpoint read, WatchService watchService, Vertx vertx) {
+    public LongPollEndpoint(Endpoint read, Function<ApiRequest, Bytes> keyOf, WatchService watchService, Vertx vertx) {
+        this.keyOf = keyOf;
         this.read = read;
         this.watchService = watchService;
         this.vertx = vertx;
@@ -55,7 +58,7 @@ public final class LongPollEndpoint implements Endpoint {
             throw new ProblemException(
                     ProblemType.MALFORMED_PARAMETER, "'wait' cannot be combined with consistency=local.");
         }
-        Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
+        Bytes key = keyOf.apply(request);
         request.caller().requireRead(key);
         watchService.readiness().refusal().ifPresent(detail -> {
             throw new ProblemException(ProblemType.UNAVAILABLE, detail);
@@ -121,18 +124,13 @@ public final class LongPollEndpoint implements Endpoint {
         }
 
         void onEvent(WatchEvent event) {
-            boolean otherKey = event instanceof WatchEvent.Changed changed
-                    && changed.changes().stream()
-                            .noneMatch(change -> change.key().equals(key));
-            boolean noChange = event instanceof WatchEvent.Checkpoint
-                    || event instanceof WatchEvent.KeepAlive
-                    || event instanceof WatchEvent.Ready;
+
             if (event instanceof WatchEvent.End) {
                 timeOut();
             } else if (event instanceof WatchEvent.Unavailable unavailable) {
                 // The last result would claim that the key is unchanged, which this node cannot know.
                 response.tryFail(new ProblemException(ProblemType.UNAVAILABLE, unavailable.detail()));
-            } else if (!otherKey && !noChange) {
+            } else if (event.mayChange(key)) {
                 readKey();
             }
         }
@@ -176,9 +174,7 @@ public final class LongPollEndpoint implements Endpoint {
             if (result.succeeded()) {
                 return result.result().status() != NOT_MODIFIED;
             }
-            boolean absent =
-                    result.cause() instanceof ProblemException problem && problem.type() == ProblemType.NO_SUCH_KEY;
-            return !absent || absenceIsChange;
+            return !ProblemException.hasType(result.cause(), ProblemType.NO_SUCH_KEY) || absenceIsChange;
         }
 
         /** Responds with the last result. A running first read may finish, but a queued one fails the request. */

@@ -5,6 +5,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A request whose body has been read completely.
@@ -27,14 +28,15 @@ public record ApiRequest(
      * The client's wait for the response.
      *
      * @param queuedMillis the part of the timeout that has passed in the {@link RequestQueue}
-     * @param disconnected completes if the client disconnects early; present only for long polls
+     * @param disconnected completes if the client disconnects early; present only if the route notices that
+     * @param recheck fails if the caller has lost its access during a long poll
      */
-    public record Waiting(long queuedMillis, Optional<Future<Void>> disconnected) {
-        static final Waiting JUST_STARTED = new Waiting(0, Optional.empty());
+    public record Waiting(long queuedMillis, Optional<Future<Void>> disconnected, Supplier<Future<Void>> recheck) {
+        static final Waiting JUST_STARTED = new Waiting(0, Optional.empty(), Future::succeededFuture);
     }
 
     ApiRequest afterQueue(long millis) {
-        Waiting queued = new Waiting(millis, waiting.disconnected);
+        Waiting queued = new Waiting(millis, waiting.disconnected, waiting.recheck);
         return new ApiRequest(headers, pathVariable, query, body, authenticated, audit, ticket, queued);
     }
 
@@ -42,9 +44,9 @@ public record ApiRequest(
         return new ApiRequest(headers, variable, query, body, authenticated, audit, ticket, waiting);
     }
 
-    /** A lock's holder renews its lease with a conditional touch. */
-    boolean renewsLease() {
-        return query.has("touch") && headers.contains(HttpHeaders.IF_MATCH);
+    /** Whether the request renews or releases a lock, or renews a key with a conditional touch. */
+    boolean isAboutLease() {
+        return query.has("lease_id") || query.has("touch") && headers.contains(HttpHeaders.IF_MATCH);
     }
 
     public Caller caller() {

@@ -58,12 +58,12 @@ public final class Caller {
         return Collections.unmodifiableSet(checks);
     }
 
-    /** An increment also needs the permission to read, because its response contains the value. */
+    /** An increment or an acquisition also needs the permission to read, because its response depends on the value. */
     public void require(Bytes key, Action action) {
         if (!(action instanceof Action.Get)) {
             require(new KeyCheck(KeyCheck.Kind.WRITE, key));
         }
-        if (action instanceof Action.Get || action instanceof Action.Increment) {
+        if (action instanceof Action.Get || action instanceof Action.Increment || action instanceof Action.Acquire) {
             requireRead(key);
         }
     }

@@ -44,9 +44,9 @@ public final class FastPath {
         } catch (ProblemException malformed) {
             return false;
         }
-        // Only Vert.x tells a long poll that its client has left.
-        Optional<Route> route =
-                routes.find(request.method(), target.path()).filter(found -> !found.mayBeLongPoll(target.query()));
+        // Only Vert.x tells an endpoint that its client has left.
+        Optional<Route> route = routes.find(request.method(), target.path())
+                .filter(found -> !found.mayNoticeDisconnect(target.query()));
         if (route.isPresent()) {
             server.fastRequests.increment();
             HttpServerInternals.dispatch(

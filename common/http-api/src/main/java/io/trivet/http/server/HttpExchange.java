@@ -146,8 +146,9 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                     if (route.kind() == Route.Kind.ADMIN) {
                         audit.ifPresent(RequestAudit::beginChange);
                     }
-                    ApiRequest.Waiting waiting = isLongPoll
-                            ? new ApiRequest.Waiting(0, Optional.of(disconnected()))
+                    ApiRequest.Waiting waiting = route.mayNoticeDisconnect(target.query())
+                            ? new ApiRequest.Waiting(
+                                    0, Optional.of(disconnected()), () -> unlessRevoked(Future.succeededFuture()))
                             : ApiRequest.Waiting.JUST_STARTED;
                     Future<ApiResponse> response = server.serve(
                             route,

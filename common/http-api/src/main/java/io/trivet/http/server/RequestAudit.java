@@ -29,6 +29,7 @@ public final class RequestAudit {
     private Optional<Bytes> key = Optional.empty();
     private String action = "";
     private Optional<OperationId> id = Optional.empty();
+    private String leaseId = "";
     private String workers = "";
     private OptionalInt index = OptionalInt.empty();
     private volatile boolean changeBegun;
@@ -63,6 +64,7 @@ public final class RequestAudit {
         key = Optional.of(writtenKey);
         action = write.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         id = clientId;
+        leaseId = write instanceof Action.OnLock onLock ? onLock.leaseId().toString() : "";
         return this;
     }
 
@@ -129,6 +131,7 @@ public final class RequestAudit {
                 .with("route", path)
                 .with("action", action)
                 .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(() -> requestedKey(path)))
+                .with("lease_id", leaseId)
                 .with("worker", path.contains("{id}") ? pathVariable() : workers)
                 .with("status", status)
                 .with("problem", problem.map(known -> known.type().urn()).orElse(""))

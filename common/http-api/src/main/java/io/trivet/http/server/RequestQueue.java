@@ -99,7 +99,7 @@ public final class RequestQueue {
 
     /** Fails with a {@link ProblemException} if the request is refused. The endpoint has not seen it then. */
     Future<ApiResponse> run(Endpoint endpoint, ApiRequest request, BooleanSupplier isWanted) {
-        if (request.renewsLease() && renewals < RESERVED_FOR_RENEWALS) {
+        if (request.isAboutLease() && renewals < RESERVED_FOR_RENEWALS) {
             renewals++;
             return call(endpoint, request).andThen(done -> renewals--);
         }

@@ -4,7 +4,6 @@ import io.trivet.auth.Privilege;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -12,7 +11,7 @@ import java.util.regex.Pattern;
  * Connects a method and a path to an endpoint.
  *
  * @param parameters the allowed query parameters
- * @param waitParameter the query parameter, if any, that turns a request into a long poll
+ *
  */
 public record Route(
         HttpMethod method,
@@ -20,9 +19,19 @@ public record Route(
         Kind kind,
         Privilege privilege,
         Set<String> parameters,
-        Optional<String> waitParameter,
+        Disconnects disconnects,
         int maxBodyBytes,
         Endpoint endpoint) {
+
+    /** The query parameter that turns a request into a long poll. */
+    public static final String WAIT = "wait";
+
+    /** Says whether the endpoint learns that its client has left. Such a request cannot take the {@link FastPath}. */
+    public enum Disconnects {
+        IGNORED,
+        NOTICED_WHILE_WAITING,
+        NOTICED
+    }
 
     /** Determines which limits apply. */
     public enum Kind {
@@ -35,19 +44,19 @@ public record Route(
     }
 
     public static Route of(HttpMethod method, String path, Kind kind, Privilege privilege, Endpoint endpoint) {
-        return new Route(method, new PathPattern(path), kind, privilege, Set.of(), Optional.empty(), 0, endpoint);
+        return new Route(method, new PathPattern(path), kind, privilege, Set.of(), Disconnects.IGNORED, 0, endpoint);
     }
 
     public Route withParameters(String... names) {
-        return new Route(method, path, kind, privilege, Set.of(names), waitParameter, maxBodyBytes, endpoint);
+        return new Route(method, path, kind, privilege, Set.of(names), disconnects, maxBodyBytes, endpoint);
     }
 
     public Route withBodyLimit(int limit) {
-        return new Route(method, path, kind, privilege, parameters, waitParameter, limit, endpoint);
+        return new Route(method, path, kind, privilege, parameters, disconnects, limit, endpoint);
     }
 
-    public Route withWaitParameter(String parameter) {
-        return new Route(method, path, kind, privilege, parameters, Optional.of(parameter), maxBodyBytes, endpoint);
+    public Route withDisconnects(Disconnects noticed) {
+        return new Route(method, path, kind, privilege, parameters, noticed, maxBodyBytes, endpoint);
     }
 
     List<HttpMethod> methods() {
@@ -61,12 +70,14 @@ public record Route(
 
     /** Long polls do not count towards the request limit. */
     boolean isLongPoll(QueryParameters query) {
-        return waitParameter.filter(query::has).isPresent();
+        return disconnects != Disconnects.IGNORED && query.has(WAIT);
     }
 
     /** Decides without decoding the query, in which an escape may hide the parameter. */
-    boolean mayBeLongPoll(String rawQuery) {
-        return waitParameter.isPresent() && (rawQuery.contains(waitParameter.get()) || rawQuery.contains("%"));
+    boolean mayNoticeDisconnect(String rawQuery) {
+        return disconnects == Disconnects.NOTICED
+                || disconnects == Disconnects.NOTICED_WHILE_WAITING
+                        && (rawQuery.contains(WAIT) || rawQuery.contains("%"));
     }
 
     /** Serves one route. */
@@ -77,8 +88,8 @@ public record Route(
     }
 
     /**
-     * A path with at most one variable. A trailing {@code {key}} matches the rest of the path, including slashes. Any
-     * other variable matches one segment.
+     * A path with at most one variable. A trailing {@code {key}} or {@code {name}} matches the rest of the path,
+     * including slashes. Any other variable matches one segment.
      */
     public static final class PathPattern {
         private final String text;
@@ -91,7 +102,7 @@ public record Route(
             this.text = text;
             this.prefix = open < 0 ? text : text.substring(0, open);
             this.suffix = open < 0 ? "" : text.substring(text.indexOf('}') + 1);
-            String variable = open < 0 ? "" : text.endsWith("{key}") ? ".*" : "[^/]++";
+            String variable = open < 0 ? "" : text.endsWith("{key}") || text.endsWith("{name}") ? ".*" : "[^/]++";
             this.regex = Pattern.compile(Pattern.quote(prefix) + variable + Pattern.quote(suffix));
         }
 

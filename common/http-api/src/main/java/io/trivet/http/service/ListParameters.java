@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param after the last key of the previous page, or empty for the first page
  */
 public record ListParameters(Bytes after, int limit, boolean values) {
-    /** Distinguishes a page token from a plain key, and must stay supported: the Java client's locks build it. */
+    /** Distinguishes a page token from a plain key. Users may build tokens, so this format must stay. */
     private static final byte TOKEN_VERSION = 1;
 
     public static ListParameters of(QueryParameters query, int defaultLimit, int maxLimit) {
@@ -32,7 +32,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return new KeyListing.Query(prefix, after, limit, values, bytes, timeoutMillis);
     }
 
-    private static String encodeToken(Bytes lastKey) {
+    public static String encodeToken(Bytes lastKey) {
         byte[] bytes = new byte[lastKey.length() + 1];
         bytes[0] = TOKEN_VERSION;
         System.arraycopy(lastKey.array(), 0, bytes, 1, lastKey.length());
@@ -56,12 +56,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
     }
 
     public static int limit(String text, int max) {
-        boolean digits = !text.isEmpty() && text.length() < 10 && text.chars().allMatch(c -> c >= '0' && c <= '9');
-        int limit = digits ? Integer.parseInt(text) : 0;
-        if (limit < 1 || limit > max) {
-            throw malformed("'limit' must be an integer between 1 and " + max + ".");
-        }
-        return limit;
+        return (int) RequestFieldParser.integer("limit", text, 1, max);
     }
 
     public static boolean parseValuesFlag(String text) {

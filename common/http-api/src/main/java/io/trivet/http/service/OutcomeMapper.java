@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Translates operation results into receipts and HTTP errors. An error must say whether the write certainly did not
  * happen or may have happened, because that decides how to retry.
  */
-final class OutcomeMapper {
+public final class OutcomeMapper {
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeMapper.class);
     private static final String OPERATION = "operation";
     private static final String SEE_CLUSTER = " If this persists, check /v1/cluster for workers that are down.";
@@ -107,9 +107,41 @@ final class OutcomeMapper {
                         "This idempotency key was already used for a different request."
                                 + " Nothing was changed. Send a retry unchanged, and use a new idempotency key"
                                 + " for each new request.");
+            case LIMIT_EXCEEDED -> limitExceeded(reply);
+            case LOCK_BUSY ->
+                new ProblemException(
+                        ProblemType.LOCK_TIMEOUT,
+                        "The lock was not acquired in time, because others hold it or wait for it.");
+            case LOCK_FULL ->
+                new ProblemException(
+                        ProblemType.OVERLOADED,
+                        "The lock has too many holders and waiters. Nothing was changed. Retry in a second.");
+            case NO_SUCH_LEASE ->
+                new ProblemException(
+                        ProblemType.NO_SUCH_LEASE,
+                        "This lease does not hold the lock: it has expired, was released, or belongs to another name"
+                                + " or prefix. Nothing was changed.");
+            case NOT_A_LOCK -> notALock();
             case CREATED, REPLACED, DELETED, TOUCHED ->
                 throw new IllegalArgumentException("not a declined write: " + reply);
         };
+    }
+
+    private static ProblemException limitExceeded(WriteReply reply) {
+        ProblemException problem = withCurrentVersion(
+                ProblemType.LIMIT_EXCEEDED,
+                "The increment would raise the counter above 'max'. Nothing was changed.",
+                reply);
+        return reply.counter() == 0
+                ? problem
+                : problem.withField("expires_in_ms", reply.counter())
+                        .withHeader(HttpHeaders.RETRY_AFTER, Long.toString((reply.counter() + 999) / 1_000));
+    }
+
+    public static ProblemException notALock() {
+        return new ProblemException(
+                ProblemType.NOT_A_LOCK,
+                "The lock's key has an ordinary value. Nothing was changed. Use another name or prefix.");
     }
 
     private static ProblemException withCurrentVersion(ProblemType type, String detail, WriteReply reply) {

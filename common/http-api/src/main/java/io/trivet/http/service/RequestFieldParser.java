@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action.OnLock;
 import io.trivet.core.data.OperationId;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ProblemException;
@@ -8,6 +9,7 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.server.StrictDecoding;
 import io.vertx.core.http.HttpHeaders;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -91,6 +93,30 @@ public final class RequestFieldParser {
         return parseDuration("heartbeat", text, 500, MAX_TIMEOUT_MILLIS, "such as 1s, between 500ms and 30s");
     }
 
+    public static int leaseMillis(String text) {
+        return (int) parseDuration("lease", text, 1_000, OnLock.MAX_LEASE_MILLIS, "such as 15s, between 1s and 1d");
+    }
+
+    public static long lockWaitMillis(String text) {
+        return parseDuration("wait", text, 0, MAX_TIMEOUT_MILLIS, "such as 10s, between 0s and 30s");
+    }
+
+    /** Accepts only ASCII digits and a sign. {@link Long#parseLong} alone would also accept digits of other scripts. */
+    public static long integer(String name, String text, long min, long max) {
+        try {
+            long number = Long.parseLong(text);
+            if (number >= min && number <= max && text.chars().allMatch(c -> c < 0x7F)) {
+                return number;
+            }
+        } catch (NumberFormatException malformed) {
+            // The message below covers all mistakes.
+        }
+        String rule = min == Long.MIN_VALUE
+                ? "a 64-bit decimal integer, such as 1 or -5"
+                : "an integer between " + min + " and " + max;
+        throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'" + name + "' must be " + rule + ".");
+    }
+
     private static long parseDuration(String name, String text, long min, long max, String range) {
         long millis = sumOfParts(text, max);
         if (millis < min || millis > max) {
@@ -145,22 +171,25 @@ public final class RequestFieldParser {
         return text;
     }
 
-    /** Accepts a UUID with or without the quotes that the IETF draft for Idempotency-Key specifies. */
     public static OperationId idempotencyKey(String text) {
+        return uuid(text)
+                .map(OperationId::of)
+                .filter(OperationId::isVersion7)
+                .orElseThrow(RequestFieldParser::malformedIdempotencyKey);
+    }
+
+    /** Accepts a UUID with or without the quotes that the IETF draft for Idempotency-Key specifies. */
+    public static Optional<UUID> uuid(String text) {
         String plain = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"")
                 ? text.substring(1, text.length() - 1)
                 : text;
-        OperationId id;
         try {
-            id = OperationId.of(UUID.fromString(plain));
+            // Java also accepts signs and groups of other lengths.
+            return Optional.of(UUID.fromString(plain))
+                    .filter(id -> id.toString().equalsIgnoreCase(plain));
         } catch (IllegalArgumentException malformed) {
-            throw malformedIdempotencyKey();
+            return Optional.empty();
         }
-        // Java also accepts signs and groups of other lengths.
-        if (!id.isVersion7() || !id.toString().equalsIgnoreCase(plain)) {
-            throw malformedIdempotencyKey();
-        }
-        return id;
     }
 
     static ProblemException malformedIdempotencyKey() {

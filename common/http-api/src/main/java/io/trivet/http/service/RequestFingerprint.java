@@ -29,9 +29,11 @@ final class RequestFingerprint {
         } else if (action instanceof Action.Delete) {
             fingerprint.add(2);
         } else if (action instanceof Action.Increment increment) {
-            fingerprint.add(3).add(increment.delta());
+            fingerprint.add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
         } else if (action instanceof Action.Touch touch) {
             fingerprint.add(4).add(touch.ttlMillis());
+        } else if (action instanceof Action.OnLock) {
+            fingerprint.add(5).add(Bytes.utf8(action.toString()));
         }
         fingerprint.add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
         return (int) (fingerprint.hash ^ fingerprint.hash >>> 32);

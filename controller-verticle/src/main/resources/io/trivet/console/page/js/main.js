@@ -4,6 +4,7 @@ import { subscribeToUpdates } from "./live-updates.js";
 import { headline, connectionIndicator } from "./headline.js";
 import { keyDetail } from "./key-detail.js";
 import { keyList } from "./key-list.js";
+import { locks } from "./locks.js";
 import { nodePanel } from "./node-panel.js";
 import { rates } from "./request-rates.js";
 import { ring } from "./ring.js";
@@ -38,7 +39,8 @@ rates(store, byId("rates"), () => !byId("view-status").hidden);
 
 const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
 const list = keyList(store, byId("key-list"), (key) => detail.open(key));
-const onViewShown = { keys: () => list.refresh() };
+const lockList = locks(byId("lock-list"), () => !byId("view-locks").hidden);
+const onViewShown = { keys: () => list.refresh(), locks: () => lockList.refresh() };
 views((view) => onViewShown[view]?.());
 
 subscribeToUpdates(store);

@@ -1,6 +1,6 @@
 // Switches between the views according to the URL fragment.
 
-const VIEWS = ["cluster", "keys", "status"];
+const VIEWS = ["cluster", "keys", "locks", "status"];
 
 export function views(onShow) {
   let shown;

@@ -134,7 +134,8 @@ final class PlausibilityCheck {
                 absent && (action instanceof Operation.Action.Delete || action instanceof Operation.Action.Touch);
             case PRECONDITION_FAILED, VERSION_CONFLICT -> !(action instanceof Operation.Action.Get);
             case NOT_A_NUMBER -> present && action instanceof Operation.Action.Increment;
-            case ANOTHER_REQUEST -> false;
+            // The recorded workloads have no limits and no locks.
+            case ANOTHER_REQUEST, LIMIT_EXCEEDED, LOCK_BUSY, LOCK_FULL, NO_SUCH_LEASE, NOT_A_LOCK -> false;
         };
         return kind && (absent || present) && (reply.counter() == 0 || action instanceof Operation.Action.Increment);
     }

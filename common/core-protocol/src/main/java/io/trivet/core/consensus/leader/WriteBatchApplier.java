@@ -12,6 +12,9 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
+import io.trivet.core.lock.LockChange;
+import io.trivet.core.lock.LockCodec;
+import io.trivet.core.lock.LockState;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -19,7 +22,7 @@ import java.util.function.Predicate;
  * Applies the waiting writes of one key in memory, so that only the final row needs to be replicated. The caller must
  * hold back the replies until that row is chosen (F5).
  */
-final class WriteBatchApplier {
+public final class WriteBatchApplier {
     private final IdempotencyCheck idempotency;
     private final long wallClockMillis;
     private final Ballot ballot;
@@ -28,7 +31,7 @@ final class WriteBatchApplier {
     private KeyState state;
     private int changes;
 
-    WriteBatchApplier(
+    public WriteBatchApplier(
             ConsensusSettings settings,
             long wallClockMillis,
             Ballot ballot,
@@ -44,13 +47,13 @@ final class WriteBatchApplier {
     }
 
     /** Deletes an expired value. Call this before applying any operation. */
-    void expireIfDue() {
+    public void expireIfDue() {
         if (state.isExpired(wallClockMillis)) {
             write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
         }
     }
 
-    OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
+    public OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
         Optional<OperationOutcome> decidedById = idempotency.check(operation, state);
         if (decidedById.isPresent()) {
             return decidedById.get();
@@ -75,7 +78,10 @@ final class WriteBatchApplier {
             return record(operation, reply(kind, 0));
         }
         if (action instanceof Operation.Action.Increment increment) {
-            return increment(operation, mayBeDuplicate, increment.delta());
+            return increment(operation, mayBeDuplicate, increment);
+        }
+        if (action instanceof Operation.Action.OnLock onLock) {
+            return changeLock(operation, mayBeDuplicate, onLock);
         }
         if (!state.isPresent()) {
             return decline(operation, mayBeDuplicate, Kind.ABSENT);
@@ -88,7 +94,8 @@ final class WriteBatchApplier {
         return record(operation, reply(Kind.DELETED, 0));
     }
 
-    private OperationOutcome increment(Operation operation, boolean mayBeDuplicate, long delta) {
+    private OperationOutcome increment(
+            Operation operation, boolean mayBeDuplicate, Operation.Action.Increment increment) {
         long sum;
         String type = "text/plain";
         try {
@@ -97,13 +104,40 @@ final class WriteBatchApplier {
                 before = parseDecimal(value.bytes());
                 type = value.mediaType();
             }
-            sum = Math.addExact(before, delta);
+            sum = Math.addExact(before, increment.delta());
         } catch (NumberFormatException | ArithmeticException notANumber) {
             return decline(operation, mayBeDuplicate, Kind.NOT_A_NUMBER);
         }
+        if (increment.delta() > 0 && sum > increment.max()) {
+            long millisLeft = state.expiresAt() == KeyState.NEVER ? 0 : state.expiresAt() - wallClockMillis;
+            return decline(operation, mayBeDuplicate, reply(Kind.LIMIT_EXCEEDED, millisLeft));
+        }
         Kind kind = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
-        write(new KeyState.Content.Value(Bytes.utf8(Long.toString(sum)), type), state.version() + 1, state.expiresAt());
+        long expiresAt = state.isPresent() ? state.expiresAt() : expiry(increment.ttlMillis());
+        write(new KeyState.Content.Value(Bytes.utf8(Long.toString(sum)), type), state.version() + 1, expiresAt);
         return record(operation, reply(kind, sum));
+    }
+
+    private OperationOutcome changeLock(Operation operation, boolean mayBeDuplicate, Operation.Action.OnLock action) {
+        Optional<LockState> before = LockCodec.decode(state.content());
+        if (before.isEmpty()) {
+            return decline(operation, mayBeDuplicate, Kind.NOT_A_LOCK);
+        }
+        LockChange.Result result = LockChange.apply(
+                before.get(), action, wallClockMillis, nextClock().count(VectorClock.LOCAL));
+        LockState after = result.lock();
+        if (result.decline().isEmpty() || !after.equals(before.get())) {
+            write(LockCodec.encode(after), after.isEmpty() ? 0 : state.version() + 1, after.expiresAt());
+        }
+        if (result.decline().isPresent()) {
+            return decline(operation, mayBeDuplicate, result.decline().get());
+        }
+        WriteReply written = reply(after.isEmpty() ? Kind.DELETED : Kind.REPLACED, 0);
+        int permit = result.holder().map(LockState.Holder::permit).orElse(0);
+        long fencingNumber =
+                result.holder().map(LockState.Holder::fencingNumber).orElse(0L);
+        return record(
+                operation, new WriteReply(written.kind(), written.etag(), written.version(), permit, fencingNumber));
     }
 
     /** Accepts only ASCII digits and a sign. {@link Long#parseLong} alone would also accept other Unicode digits. */
@@ -117,7 +151,10 @@ final class WriteBatchApplier {
     }
 
     private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, Kind kind) {
-        WriteReply reply = reply(kind, 0);
+        return decline(operation, mayBeDuplicate, reply(kind, 0));
+    }
+
+    private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, WriteReply reply) {
         // Record the decline if another attempt may exist. That attempt could otherwise be applied later (F2, F4).
         if (!mayBeDuplicate) {
             return new OperationOutcome.Done(reply);
@@ -146,20 +183,23 @@ final class WriteBatchApplier {
 
     private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt) {
         changes++;
-        VectorClock clock = state.clock().atLeast(fencingFloor).tick(VectorClock.LOCAL);
-        state = new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, state.recent());
+        state = new KeyState(content, etag, version, expiresAt, wallClockMillis, nextClock(), state.recent());
+    }
+
+    private VectorClock nextClock() {
+        return state.clock().atLeast(fencingFloor).tick(VectorClock.LOCAL);
     }
 
     private long expiry(long ttlMillis) {
         return ttlMillis == Operation.Action.NO_TTL ? KeyState.NEVER : wallClockMillis + ttlMillis;
     }
 
-    boolean hasChanges() {
+    public boolean hasChanges() {
         return changes > 0;
     }
 
     /** Returns the row to replicate. If it remembers too many operations, it drops the answered ones first. */
-    Row toRow(Predicate<RecentOperations.Entry> answered) {
+    public Row toRow(Predicate<RecentOperations.Entry> answered) {
         // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
         RecentOperations recent = idempotency.appendTo(state.recent(), answered);
         return new Row(new RowStamp(ballot, stepBefore + changes), state.withRecentOperations(recent));

@@ -1,0 +1,170 @@
+package io.trivet.http.endpoint;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.http.backend.KeyListing.Item;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.RequestAudit;
+import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.KeyValueService.WriteOptions;
+import io.trivet.http.service.ListParameters;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Function;
+
+/**
+ * Counts and deletes the keys with a prefix, page by page. A request ends after half of its timeout. If keys remain,
+ * its response has {@code next}, as a list has.
+ */
+public final class PrefixEndpoints {
+    private static final int PAGE_KEYS = 1_000;
+    private static final int KEYS_AT_A_TIME = 32;
+
+    /** The {@link Caller} remembers each key that it has checked. */
+    private static final int MAX_DELETED_KEYS = 10_000;
+
+    private final KeyValueService service;
+    private final Scheduler scheduler;
+
+    public PrefixEndpoints(KeyValueService service, Scheduler scheduler) {
+        this.service = service;
+        this.scheduler = scheduler;
+    }
+
+    public Future<ApiResponse> count(ApiRequest request) {
+        Walk walk = new Walk(request, Bytes.utf8(request.query().get("prefix").orElse("")), Long.MAX_VALUE);
+        return walk.run("count", item -> Future.succeededFuture(true));
+    }
+
+    public Future<ApiResponse> delete(ApiRequest request) {
+        // An unset variable in a script must not delete all keys.
+        Bytes prefix = Bytes.utf8(request.query()
+                .get("prefix")
+                .filter(text -> !text.isEmpty())
+                .orElseThrow(() -> new ProblemException(
+                        ProblemType.MALFORMED_PARAMETER,
+                        "'prefix' is required, and must not be empty. Nothing was changed.")));
+        request.caller().require(prefix, new Action.Delete());
+        Walk walk = new Walk(request, prefix, MAX_DELETED_KEYS);
+        return walk.run("deleted", walk::delete).recover(cause -> {
+            request.audit().ifPresent(audit -> audit.describeWrite(prefix, new Action.Delete(), Optional.empty()));
+            boolean incomplete = walk.mayHaveDeleted && cause instanceof ProblemException;
+            return Future.failedFuture(incomplete ? incomplete((ProblemException) cause) : cause);
+        });
+    }
+
+    private static ProblemException incomplete(ProblemException cause) {
+        String reason =
+                cause.type() == ProblemType.OVERLOADED ? "the cluster is overloaded" : "some keys are unavailable";
+        return new ProblemException(
+                ProblemType.OUTCOME_UNKNOWN,
+                "The deletion has stopped, because " + reason
+                        + ". Some keys may be deleted already. Repeat the request.");
+    }
+
+    /** The progress of one request. */
+    private final class Walk {
+        private final ApiRequest request;
+        private final Bytes prefix;
+        private final long maxKeys;
+        private final long deadline;
+        private final long halfTime;
+        private final Queue<Item> listed = new ArrayDeque<>();
+        private boolean hasMorePages = true;
+        private Bytes lastKey;
+        private int visited;
+        private long counted;
+        private boolean mayHaveDeleted;
+
+        Walk(ApiRequest request, Bytes prefix, long maxKeys) {
+            this.request = request;
+            this.prefix = prefix;
+            this.maxKeys = maxKeys;
+            this.lastKey =
+                    ListParameters.of(request.query(), PAGE_KEYS, PAGE_KEYS).after();
+            long timeoutMillis = service.timeoutMillis(request);
+            this.deadline = scheduler.nowMillis() + timeoutMillis;
+            this.halfTime = deadline - timeoutMillis / 2;
+        }
+
+        /** @param action returns whether the key counts */
+        Future<ApiResponse> run(String field, Function<Item, Future<Boolean>> action) {
+            return FutureSequence.repeat(
+                            this,
+                            walk -> step(action).map(done -> Optional.of(walk).filter(Walk::goesOn)))
+                    .map(done -> {
+                        JsonObject json = JsonObject.of(field, counted);
+                        return ApiResponse.json(
+                                200, hasMore() ? json.put("next", ListParameters.encodeToken(lastKey)) : json);
+                    });
+        }
+
+        private boolean hasMore() {
+            return hasMorePages || !listed.isEmpty();
+        }
+
+        private boolean goesOn() {
+            return hasMore() && (visited == 0 || visited < maxKeys && scheduler.nowMillis() < halfTime);
+        }
+
+        private Future<Void> step(Function<Item, Future<Boolean>> action) {
+            // After a pause of this node, the client may have finished elsewhere, and may have written new keys.
+            long millisLeft = deadline - scheduler.nowMillis();
+            if (millisLeft <= 0
+                    || request.waiting()
+                            .disconnected()
+                            .filter(Future::isComplete)
+                            .isPresent()) {
+                return Future.failedFuture(new ProblemException(
+                        ProblemType.UNAVAILABLE, "The request ran out of time. Nothing was changed. Retry it."));
+            }
+            if (listed.isEmpty()) {
+                return service.list(request.caller(), prefix, new ListParameters(lastKey, PAGE_KEYS, false), millisLeft)
+                        .map(page -> {
+                            listed.addAll(page.items());
+                            hasMorePages = page.next().isPresent();
+                            return null;
+                        });
+            }
+            List<Future<Boolean>> started = new ArrayList<>();
+            while (!listed.isEmpty() && started.size() < KEYS_AT_A_TIME) {
+                lastKey = listed.element().key();
+                started.add(action.apply(listed.remove()).onSuccess(counts -> counted += counts ? 1 : 0));
+                visited++;
+            }
+            return Future.join(started).mapEmpty();
+        }
+
+        /** The condition keeps a delayed deletion from removing a newer value. */
+        Future<Boolean> delete(Item item) {
+            Optional<RequestAudit> audit = request.audit().map(all -> all.forOperation(visited));
+            long millisLeft = Math.max(1, deadline - scheduler.nowMillis());
+            WriteOptions options = new WriteOptions(
+                    request.caller(), audit, Precondition.ifMatch(item.etag()), millisLeft, Optional.empty());
+            return service.write(item.key(), new Action.Delete(), options).transform(result -> {
+                if (result.succeeded()) {
+                    mayHaveDeleted = true;
+                    audit.ifPresent(line -> line.succeed(204));
+                    return Future.succeededFuture(true);
+                }
+                mayHaveDeleted |= ProblemException.hasType(result.cause(), ProblemType.OUTCOME_UNKNOWN);
+                audit.ifPresent(line -> line.fail(result.cause()));
+                return ProblemException.hasType(result.cause(), ProblemType.PRECONDITION_FAILED)
+                        ? Future.succeededFuture(false)
+                        : Future.failedFuture(result.cause());
+            });
+        }
+    }
+}

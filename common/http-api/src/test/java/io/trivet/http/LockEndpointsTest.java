@@ -1,0 +1,160 @@
+package io.trivet.http;
+
+import static io.trivet.fixture.Waits.awaitThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.lock.LockCodec;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LockEndpointsTest {
+    private static final HttpTestServer SERVER = new HttpTestServer();
+    private static final String LOCK = "/v1/locks/a/b";
+    private static final String LONG = LOCK + "?lease=1h";
+
+    @AfterAll
+    static void close() {
+        SERVER.close();
+    }
+
+    @BeforeEach
+    void reset() {
+        SERVER.reset();
+    }
+
+    @Test
+    void aLeaseIsRenewedUntilItsRelease() {
+        JsonObject lease =
+                SERVER.post(LOCK + "?lease=1m&owner=Zo%C3%AB").is(200).json();
+        SERVER.workers.clockAhead.set(50_000);
+        assertEquals(
+                fencingNumber(lease),
+                fencingNumber(SERVER.put(of(lease), "").is(200).json()));
+        SERVER.workers.clockAhead.set(100_000);
+
+        SERVER.post(LOCK).problem(409, "lock-timeout");
+        JsonObject shown = SERVER.get(LOCK).is(200).json();
+        assertEquals("Zoë", shown.getJsonArray("holders").getJsonObject(0).getString("owner"));
+        assertEquals(JsonArray.of(shown), SERVER.get("/v1/locks").json().getJsonArray("locks"));
+        SERVER.delete(of(lease)).is(204);
+
+        SERVER.put(of(lease), "").problem(404, "no-such-lease");
+        SERVER.get("/v1/kv/locks/a/b").is(404);
+        assertTrue(fencingNumber(SERVER.post(LOCK).is(200).json()) > fencingNumber(lease));
+        SERVER.delete(of(lease)).problem(404, "no-such-lease");
+    }
+
+    @Test
+    void aLostAnswerIsSafeToRetry() {
+        SERVER.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY;
+        String id = SERVER.post(LONG + "&timeout=100ms")
+                .problem(504, "outcome-unknown")
+                .json()
+                .getString("lease_id");
+        SERVER.workers.behavior = InMemoryWorkers.Behavior.HEALTHY;
+
+        SERVER.post(LONG).problem(409, "lock-timeout");
+        assertEquals(
+                id, SERVER.post(LONG, "Idempotency-Key: " + id).is(200).json().getString("lease_id"));
+    }
+
+    @Test
+    void waitersAreServedInOrderAndLeaveByDisconnecting() {
+        JsonObject holder = SERVER.post(LONG).is(200).json();
+        try (RawHttpClient first = startWaiting(1, "Idempotency-Key: " + UUID.randomUUID());
+                RawHttpClient gone = startWaiting(2);
+                RawHttpClient last = startWaiting(3)) {
+            gone.finish();
+            awaitWaiters(2);
+            SERVER.delete(of(holder)).is(204);
+            JsonObject next = first.read().is(200).json();
+            awaitWaiters(1);
+            SERVER.delete(of(next)).is(204);
+            assertTrue(fencingNumber(last.read().is(200).json()) > fencingNumber(next));
+        }
+        assertEquals(0, SERVER.metric("lock.waiters"));
+    }
+
+    @Test
+    void aWaiterGetsTheLockOfAnExpiredHolder() {
+        SERVER.post(LOCK + "?lease=1s").is(200);
+        SERVER.post(LONG + "&wait=15s").is(200);
+    }
+
+    @Test
+    void aNodeThatIsNotReadySendsItsWaitersAway() {
+        SERVER.post(LONG).is(200);
+        try (RawHttpClient waiter = startWaiting(1)) {
+            SERVER.run(() -> SERVER.hub().endAll("Not ready."));
+            assertTrue(waiter.read().problem(503, "unavailable").json().containsKey("lease_id"));
+        }
+        awaitWaiters(1);
+    }
+
+    @Test
+    void aLongPollEndsOnlyWhenTheHoldersChange() {
+        JsonObject lease = SERVER.post(LONG).is(200).json();
+        String known = "If-None-Match: " + SERVER.get(LOCK).etag();
+        SERVER.put(of(lease), "").is(200);
+        SERVER.get(LOCK + "?wait=100ms", known).is(304);
+        try (RawHttpClient observer = SERVER.connect()) {
+            observer.send(HttpTestServer.request("GET", LOCK + "?wait=30s", new byte[0], known));
+            SERVER.delete(of(lease)).is(204);
+            assertTrue(observer.read().is(200).json().getJsonArray("holders").isEmpty());
+        }
+    }
+
+    @Test
+    void anOrdinaryValueIsNeitherALockNorOverwritten() {
+        SERVER.put("/v1/kv/locks/a/b", "forged", "Content-Type: " + LockCodec.MEDIA_TYPE)
+                .is(201);
+
+        SERVER.post(LOCK).problem(409, "not-a-lock");
+        SERVER.get(LOCK).problem(409, "not-a-lock");
+        assertTrue(SERVER.get("/v1/locks").json().getJsonArray("locks").isEmpty());
+        SERVER.get("/v1/kv/locks/a/b").hasBody("forged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "a?lease=999ms",
+                "a?lease=25h",
+                "a?wait=31s",
+                "a?permits=0",
+                "a?permits=1001",
+                "a?prefix=shop"
+            })
+    void rejectsInvalidParameters(String rest) {
+        SERVER.post("/v1/locks/" + rest).problem(400, "malformed-parameter");
+        SERVER.delete(LOCK + "?lease_id=1").problem(400, "malformed-parameter");
+        assertTrue(SERVER.workers.states.isEmpty());
+    }
+
+    private static RawHttpClient startWaiting(int position, String... headers) {
+        RawHttpClient client =
+                SERVER.connect().send(HttpTestServer.request("POST", LONG + "&wait=30s", new byte[0], headers));
+        awaitWaiters(position);
+        return client;
+    }
+
+    private static void awaitWaiters(int count) {
+        awaitThat(() -> SERVER.get(LOCK).json().getJsonArray("waiters").size() == count);
+    }
+
+    private static String of(JsonObject lease) {
+        return LOCK + "?lease_id=" + lease.getString("lease_id");
+    }
+
+    private static long fencingNumber(JsonObject lease) {
+        return lease.getLong("fencing_number");
+    }
+}

@@ -1,0 +1,63 @@
+package io.trivet.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PrefixEndpointsTest {
+    private static final HttpTestServer SERVER = new HttpTestServer();
+
+    @AfterAll
+    static void close() {
+        SERVER.close();
+    }
+
+    @BeforeEach
+    void storeKeys() {
+        SERVER.reset();
+        SERVER.put("/v1/kv/b", "1").is(201);
+        KeyState state = SERVER.workers.states.get(Bytes.utf8("b"));
+        IntStream.range(0, 10_500).forEach(i -> SERVER.workers.states.put(Bytes.utf8("a/" + i), state));
+    }
+
+    @Test
+    void countsAcrossPages() {
+        assertEquals(
+                JsonObject.of("count", 10_501),
+                SERVER.get("/v1/count?timeout=30s").is(200).json());
+        assertEquals(
+                JsonObject.of("count", 0),
+                SERVER.get("/v1/count?prefix=c").is(200).json());
+    }
+
+    @Test
+    void aLargeDeletionContinuesWithNext() {
+        JsonObject first = SERVER.delete("/v1/kv?prefix=a/&timeout=30s").is(200).json();
+        JsonObject rest = SERVER.delete("/v1/kv?prefix=a/&timeout=30s&after=" + first.getString("next"))
+                .is(200)
+                .json();
+
+        assertEquals(JsonObject.of("deleted", 10_500 - first.getInteger("deleted")), rest);
+        assertEquals(1, SERVER.get("/v1/count").json().getInteger("count"));
+    }
+
+    @Test
+    void anEmptyPrefixDeletesNothing() {
+        SERVER.delete("/v1/kv").problem(400, "malformed-parameter");
+        SERVER.delete("/v1/kv?prefix=").problem(400, "malformed-parameter");
+        SERVER.get("/v1/kv/b").is(200);
+    }
+
+    @Test
+    void aDeletionThatStopsHalfwayHasAnUnknownOutcome() {
+        SERVER.workers.silentAbout = Optional.of(Bytes.utf8("a/1"));
+        SERVER.delete("/v1/kv?prefix=a/&timeout=200ms").problem(504, "outcome-unknown");
+    }
+}
