@@ -34,7 +34,9 @@
     <module>local-cluster/postgres</module>
     <module>worker-verticle</module>
     <module>controller-verticle</module>
-    <module>client</module>
+    <module>client/api</module>
+    <module>client/vertx</module>
+    <module>client/blocking</module>
     <module>backup</module>
     <module>cli</module>
     <module>operator</module>
@@ -43,6 +45,8 @@
     <module>integrations/junit5</module>
     <module>integrations/shared-data</module>
     <module>integrations/shedlock</module>
+    <module>integrations/spring-boot-starter</module>
+    <module>integrations/spring-boot-starter-test</module>
     <module>testing/simulation</module>
     <module>testing/benchmark</module>
     <module>testing/repository-checks</module>
@@ -79,6 +83,11 @@
     <!-- These two only run the test suites of ShedLock and Vert.x. -->
     <shedlock-test-support.version>6.6.1</shedlock-test-support.version>
     <junit4.version>4.13.2</junit4.version>
+    <!-- The starter compiles against these. Applications bring their own versions. -->
+    <spring-boot3.version>3.5.16</spring-boot3.version>
+    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <spring6.version>6.2.19</spring6.version>
+    <jackson3.version>3.3.0</jackson3.version>
     <xz.version>1.12</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>

@@ -121,6 +121,7 @@
               <artifactSet>
                 <includes>
                   <include>io.trivet:trivet-cli</include>
+                  <include>io.trivet:trivet-api</include>
                   <include>io.trivet:trivet-client</include>
                   <include>info.picocli</include>
                   <include>io.vertx:vertx-core</include>

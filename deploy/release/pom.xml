@@ -50,7 +50,13 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
-      <artifactId>trivet-shedlock</artifactId>
+      <artifactId>trivet-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-spring-boot-starter-test</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
@@ -162,7 +168,7 @@
             <configuration>
               <target>
                 <copy todir="${release.directory}/maven/io/trivet">
-                  <fileset dir="../.." includes="client/target/* integrations/*/target/* local-cluster/postgres/target/*"/>
+                  <fileset dir="../.." includes="client/*/target/* integrations/*/target/* local-cluster/postgres/target/*"/>
                   <regexpmapper handledirsep="true" to="\2/${project.version}/\1"
                                 from="/((trivet-[^/]+)-${project.version}(\.pom|(-sources|-javadoc)?\.jar))$"/>
                 </copy>

@@ -46,6 +46,26 @@
         <artifactId>trivet-shedlock</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-client-blocking</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trivet</groupId>
+        <artifactId>trivet-spring-boot-starter-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,5 +1,7 @@
 package io.trivet.backup;
 
+import io.trivet.api.NotDoneException;
+import io.trivet.api.TrivetException;
 import io.trivet.backup.BackupException.Kind;
 import io.trivet.backup.format.BackupContents;
 import io.trivet.backup.format.BackupHeader;
@@ -7,9 +9,7 @@ import io.trivet.backup.format.BackupWriter;
 import io.trivet.backup.storage.BackupLocation;
 import io.trivet.backup.storage.PendingFile;
 import io.trivet.client.BackupDownload;
-import io.trivet.client.NotDoneException;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.TrivetException;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;

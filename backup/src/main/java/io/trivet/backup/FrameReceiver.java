@@ -1,8 +1,8 @@
 package io.trivet.backup;
 
+import io.trivet.api.NotDoneException;
 import io.trivet.backup.format.BackupHeader;
 import io.trivet.client.BackupDownload;
-import io.trivet.client.NotDoneException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;

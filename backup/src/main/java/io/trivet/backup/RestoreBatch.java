@@ -1,13 +1,13 @@
 package io.trivet.backup;
 
+import io.trivet.api.KeyValue;
+import io.trivet.api.TrivetException;
+import io.trivet.api.WriteOptions;
 import io.trivet.backup.RestoreCounts.Fate;
 import io.trivet.backup.RestoreOptions.Existing;
 import io.trivet.backup.format.BackupEntry;
 import io.trivet.client.Batch;
-import io.trivet.client.KeyValue;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.TrivetException;
-import io.trivet.client.WriteOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -109,8 +109,7 @@ final class RestoreBatch {
             return Fate.CREATED;
         }
         KeyValue current = found.get();
-        boolean same = entry.type().equals(current.contentType())
-                && Arrays.equals(entry.value(), current.value().getBytes());
+        boolean same = entry.type().equals(current.contentType()) && Arrays.equals(entry.value(), current.value());
         return switch (existing) {
             case FAIL -> same ? Fate.UNCHANGED : Fate.CONFLICTING;
             case KEEP -> same ? Fate.UNCHANGED : Fate.KEPT;

@@ -1,14 +1,14 @@
 package io.trivet.backup;
 
+import io.trivet.api.KeyPage;
+import io.trivet.api.ListOptions;
+import io.trivet.api.TrivetException;
 import io.trivet.backup.BackupException.Kind;
 import io.trivet.backup.RestoreCounts.Fate;
 import io.trivet.backup.RestoreOptions.Existing;
 import io.trivet.backup.format.BackupEntry;
 import io.trivet.backup.storage.BackupLocation;
-import io.trivet.client.KeyPage;
-import io.trivet.client.ListOptions;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.TrivetException;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.regex.Pattern;
 
 /**
  * Writes the keys of a backup into a cluster. It verifies the whole file first. A key that already has its value from
@@ -36,9 +35,7 @@ public final class RestoreJob {
     private static final String CONSOLE_PREFIX = "trivet-console/";
     private static final String SHEDLOCK_PREFIX = "shedlock/";
 
-    /** The keys that docs/internals/locks.md describes, under any prefix. */
-    private static final Pattern LOCK_KEY =
-            Pattern.compile("/[\\w%-]+/(lock|semaphore|election)\\.(holder\\.\\d+|waiter\\.\\p{XDigit}+|tickets)\\z");
+    private static final String LOCK_TYPE = "application/vnd.trivet.lock";
 
     private final Vertx vertx;
     private final TrivetClient client;
@@ -139,13 +136,16 @@ public final class RestoreJob {
         return page.next().isEmpty()
                 && page.entries().stream()
                         .allMatch(entry -> exclusion(
-                                        entry.key(), entry.expiresAt().isPresent(), options.skip())
+                                        entry.key(),
+                                        entry.contentType(),
+                                        entry.expiresAt().isPresent(),
+                                        options.skip())
                                 .isPresent());
     }
 
-    /** The keys of locks always expire, so a similar key without an expiry belongs to an application. */
-    static Optional<Fate> exclusion(String key, boolean expires, List<String> skip) {
-        if (expires && (key.startsWith(SHEDLOCK_PREFIX) || LOCK_KEY.matcher(key).find())) {
+    /** The keys of ShedLock always expire, so a similar key without an expiry belongs to an application. */
+    static Optional<Fate> exclusion(String key, String type, boolean expires, List<String> skip) {
+        if (type.equals(LOCK_TYPE) || expires && key.startsWith(SHEDLOCK_PREFIX)) {
             return Optional.of(Fate.LOCKS);
         }
         return key.startsWith(CONSOLE_PREFIX) || skip.stream().anyMatch(key::startsWith)
@@ -202,7 +202,7 @@ public final class RestoreJob {
             if (!entry.key().startsWith(options.prefix())) {
                 return;
             }
-            Optional<Fate> excluded = exclusion(entry.key(), entry.expiryMillis() != 0, options.skip());
+            Optional<Fate> excluded = exclusion(entry.key(), entry.type(), entry.expiryMillis() != 0, options.skip());
             if (excluded.isPresent() || entry.isExpiredAt(Instant.now().plus(clusterClockLead))) {
                 counts.add(excluded.orElse(Fate.EXPIRED), entry.key());
                 return;

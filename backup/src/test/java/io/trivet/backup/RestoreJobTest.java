@@ -10,23 +10,19 @@ import org.junit.jupiter.api.Test;
 class RestoreJobTest {
     @Test
     void leavesOutTheKeysOfLocksUnderAnyPrefix() {
-        for (String key : List.of(
-                "locks/a/lock.holder.0",
-                "shop/locks/a%2Fb/semaphore.holder.12",
-                "/a/election.waiter.ffffffffffffff3a",
-                "locks/a/lock.tickets",
-                "shedlock/job")) {
-            assertEquals(Optional.of(Fate.LOCKS), RestoreJob.exclusion(key, true, List.of()), key);
-            assertEquals(Optional.empty(), RestoreJob.exclusion(key, false, List.of()), key);
-        }
-        for (String key : List.of("locks/a", "locks/a/lock.holder.x", "locks/a/lock.tickets/1", "a/block.tickets")) {
-            assertEquals(Optional.empty(), RestoreJob.exclusion(key, true, List.of()), key);
-        }
+        assertEquals(Optional.of(Fate.LOCKS), exclusion("shop/a", true, "application/vnd.trivet.lock"));
+        assertEquals(Optional.of(Fate.LOCKS), exclusion("shedlock/job", true, "text/plain"));
+        assertEquals(Optional.empty(), exclusion("shedlock/job", false, "text/plain"));
+        assertEquals(Optional.empty(), exclusion("locks/a", true, "text/plain"));
     }
 
     @Test
     void leavesOutTheConsoleAndTheChosenPrefixes() {
-        assertEquals(Optional.of(Fate.SKIPPED), RestoreJob.exclusion("trivet-console/c1/0/1", true, List.of()));
-        assertEquals(Optional.of(Fate.SKIPPED), RestoreJob.exclusion("tmp/a", false, List.of("x", "tmp/")));
+        assertEquals(Optional.of(Fate.SKIPPED), exclusion("trivet-console/c1/0/1", true, "text/plain"));
+        assertEquals(Optional.of(Fate.SKIPPED), exclusion("tmp/a", false, "text/plain", "x", "tmp/"));
+    }
+
+    private static Optional<Fate> exclusion(String key, boolean expires, String type, String... skip) {
+        return RestoreJob.exclusion(key, type, expires, List.of(skip));
     }
 }

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.NotDoneException;
 import io.trivet.backup.BackupException.Kind;
 import io.trivet.backup.RestoreOptions.Existing;
 import io.trivet.backup.format.BackupEntry;
 import io.trivet.backup.storage.BackupLocation;
-import io.trivet.client.NotDoneException;
 import io.trivet.client.TrivetClient;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,7 +1,7 @@
 package io.trivet.cli;
 
-import io.trivet.client.OutcomeUnknownException;
-import io.trivet.client.TrivetException;
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.TrivetException;
 import java.util.Map;
 
 /** Ends a command with a message and an exit code. Scripts depend on the codes, so never change them. */
@@ -17,27 +17,18 @@ final class CliFailure extends RuntimeException {
     static final int CANNOT_RUN = 127;
     static final int CLOSED_PIPE = 141;
 
-    private static final Map<String, String> CLIENT_OPTIONS = Map.of(
-            "addresses",
-            "--url (TRIVET_URL)",
-            "token",
-            "--token-file (TRIVET_TOKEN)",
-            "caPath",
-            "--cacert (TRIVET_CACERT)",
-            "certPath",
-            "--cert (TRIVET_CERT)",
-            "keyPath",
-            "--key (TRIVET_KEY)",
-            "timeout",
-            "--timeout",
-            "ifMatch",
-            "--if-match",
-            "contentType",
-            "--content-type",
-            "lease",
-            "--lease",
-            "prefix",
-            "--prefix");
+    private static final Map<String, String> CLIENT_OPTIONS = Map.ofEntries(
+            Map.entry("addresses", "--url (TRIVET_URL)"),
+            Map.entry("token", "--token-file (TRIVET_TOKEN)"),
+            Map.entry("caPath", "--cacert (TRIVET_CACERT)"),
+            Map.entry("certPath", "--cert (TRIVET_CERT)"),
+            Map.entry("keyPath", "--key (TRIVET_KEY)"),
+            Map.entry("timeout", "--timeout"),
+            Map.entry("ifMatch", "--if-match"),
+            Map.entry("contentType", "--content-type"),
+            Map.entry("lease", "--lease"),
+            Map.entry("permits", "--permits"),
+            Map.entry("prefix", "--prefix"));
 
     private final int exitCode;
 
@@ -59,7 +50,7 @@ final class CliFailure extends RuntimeException {
         }
         int code = switch (failure.type()) {
             case "no-such-key", "no-such-worker" -> NOT_FOUND;
-            case "precondition-failed", "lock-timeout" -> CONDITION_FAILED;
+            case "precondition-failed", "lock-timeout", "limit-exceeded" -> CONDITION_FAILED;
             default -> NOT_DONE;
         };
         String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";

@@ -1,6 +1,6 @@
 package io.trivet.cli;
 
-import io.trivet.client.KeyValue;
+import io.trivet.api.KeyValue;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -17,10 +17,7 @@ final class EntryFormat {
                     "value",
                     isText(entry)
                             ? JsonObject.of("text", entry.text())
-                            : JsonObject.of(
-                                    "base64",
-                                    Base64.getEncoder()
-                                            .encodeToString(entry.value().getBytes())));
+                            : JsonObject.of("base64", Base64.getEncoder().encodeToString(entry.value())));
         }
         json.put("size", entry.size())
                 .put("type", entry.contentType())
@@ -36,7 +33,6 @@ final class EntryFormat {
     }
 
     private static boolean isText(KeyValue entry) {
-        return Arrays.equals(
-                entry.text().getBytes(StandardCharsets.UTF_8), entry.value().getBytes());
+        return Arrays.equals(entry.text().getBytes(StandardCharsets.UTF_8), entry.value());
     }
 }

@@ -1,9 +1,9 @@
 package io.trivet.cli;
 
-import io.trivet.client.ConditionFailedException;
-import io.trivet.client.KeyValue;
-import io.trivet.client.WriteOptions;
-import io.trivet.client.WriteResult;
+import io.trivet.api.ConditionFailedException;
+import io.trivet.api.KeyValue;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -87,7 +87,7 @@ final class KeyCommands {
                 streams.printUnescaped(
                         PrintableText.lines(EntryFormat.text(entry)).replaceFirst("\n\\z", ""));
             } else {
-                streams.write(entry.value().getBytes());
+                streams.write(entry.value());
             }
             return 0;
         }
@@ -179,11 +179,48 @@ final class KeyCommands {
     }
 
     @Command(
-            description = "Deletes a key.",
-            footer = {"  trivet delete greeting", "  trivet delete greeting --if-match \"$etag\""})
+            description = "Deletes a key, or all keys with a prefix.",
+            footer = {
+                "  trivet delete greeting",
+                "  trivet delete greeting --if-match \"$etag\"",
+                "  trivet delete --prefix tmp/ --dry-run"
+            })
     static final class Delete extends Write {
+        @Option(names = "--prefix", description = "Deletes all keys that start with KEY, one by one.")
+        private boolean prefix;
+
+        @Option(names = "--dry-run", description = "With --prefix: only lists the keys.")
+        private boolean dryRun;
+
+        private int deletePrefix() {
+            if (key.isEmpty() || options().getIfMatch() != null || options().getIdempotencyKey() != null) {
+                throw CliFailure.usage(
+                        "--prefix must not be empty, and takes neither --if-match nor --idempotency-key.");
+            }
+            if (dryRun) {
+                long listed = ListKeysCommand.forEachKey(client, key, false, Long.MAX_VALUE, entry -> {
+                    if (shared.json()) {
+                        streams.printJson(EntryFormat.json(entry));
+                    } else {
+                        streams.printFields(entry.key());
+                    }
+                });
+                streams.tell("Keys that would be deleted: " + listed + ". Nothing was changed.");
+                return 0;
+            }
+            streams.tellPerson("Deleting the keys that start with '" + PrintableText.line(key) + "' ...");
+            long deleted = client.deletePrefix(key).await();
+            return done(JsonObject.of("prefix", key, "deleted", deleted), "Deleted keys: " + deleted + ".");
+        }
+
         @Override
         int run() {
+            if (prefix) {
+                return deletePrefix();
+            }
+            if (dryRun) {
+                throw CliFailure.usage("--dry-run needs --prefix.");
+            }
             if (!await(client.delete(key, options()))) {
                 throw notFound();
             }
@@ -193,14 +230,31 @@ final class KeyCommands {
 
     @Command(
             description = {"Adds to a counter, and prints the sum.", "An absent key counts as 0."},
-            footer = {"  trivet increment visits", "  trivet increment stock -5"})
+            footer = {
+                "  trivet increment visits",
+                "  trivet increment stock -5",
+                "  trivet increment rate/ann --ttl 1m --max 100"
+            })
     static final class Increment extends Write {
         @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "A 64-bit integer. Default: 1.")
         private long amount = 1;
 
+        @Option(
+                names = "--ttl",
+                paramLabel = "TIME",
+                converter = DurationArgument.class,
+                description = "Lets a new counter expire. An existing counter keeps its expiry.")
+        private Duration ttl;
+
+        @Option(
+                names = "--max",
+                paramLabel = "N",
+                description = "Changes nothing if the sum would exceed N, with exit code 4.")
+        private long max = Long.MAX_VALUE;
+
         @Override
         int run() {
-            long sum = await(client.increment(key, amount, options()));
+            long sum = await(client.increment(key, amount, options().setTtl(ttl).setMax(max)));
             if (shared.json()) {
                 streams.printJson(JsonObject.of("key", key, "value", sum));
             } else {

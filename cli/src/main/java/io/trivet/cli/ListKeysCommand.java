@@ -1,9 +1,11 @@
 package io.trivet.cli;
 
-import io.trivet.client.KeyPage;
-import io.trivet.client.KeyValue;
-import io.trivet.client.ListOptions;
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.client.TrivetClient;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -11,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Prints each page as it arrives, so that a list of any length needs little memory. */
 @Command(
         description = "Lists keys in byte order, one on each line.",
-        footer = {"  trivet list config/ --values", "  trivet list tmp/ -0 | xargs -0 -n 1 trivet delete --"})
+        footer = {"  trivet list config/ --values", "  trivet list config/ -0 | xargs -0 -n 1 trivet get --"})
 final class ListKeysCommand extends ClientCommand {
     private static final int PAGE_KEYS = 1_000;
 
@@ -37,16 +39,22 @@ final class ListKeysCommand extends ClientCommand {
         if (exact && (values || shared.json() || streams.outputIsTerminal())) {
             throw CliFailure.usage("--null needs a pipe or a file, and cannot be combined with --values or JSON.");
         }
+        forEachKey(client, prefix, values, limit, this::print);
+        return 0;
+    }
+
+    /** Returns the number of keys. */
+    static long forEachKey(TrivetClient client, String prefix, boolean values, long limit, Consumer<KeyValue> action) {
         ListOptions options = new ListOptions().setValues(values);
         long left = limit;
         do {
             KeyPage page = client.list(prefix, options.setLimit((int) Math.min(left, PAGE_KEYS)))
                     .await();
-            page.entries().forEach(this::print);
+            page.entries().forEach(action);
             left -= page.entries().size();
             options.setAfter(page.next().orElse(null));
         } while (left > 0 && options.getAfter() != null);
-        return 0;
+        return limit - left;
     }
 
     private void print(KeyValue entry) {

@@ -1,8 +1,8 @@
 package io.trivet.cli;
 
+import io.trivet.api.LockOptions;
+import io.trivet.api.TrivetException;
 import io.trivet.client.Lease;
-import io.trivet.client.LockOptions;
-import io.trivet.client.TrivetException;
 import io.trivet.client.TrivetLock;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -62,8 +62,11 @@ final class LockCommand extends ClientCommand {
             description = "The time between TERM and KILL, up to a tenth of the lease. Default: a tenth.")
     private Duration killAfter;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the lock's keys. Default: locks/.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the lock's key. Default: locks/.")
     private String prefix = "locks/";
+
+    @Option(names = "--permits", paramLabel = "N", description = "Admits this many holders at a time. Default: 1.")
+    private int permits = 1;
 
     @Override
     int run() {
@@ -82,8 +85,10 @@ final class LockCommand extends ClientCommand {
         }
         String owner = System.getProperty("user.name") + ", process "
                 + ProcessHandle.current().pid();
-        TrivetLock lock = client.lock(
-                name, new LockOptions().setLease(leaseLength).setPrefix(prefix).setOwner(owner));
+        TrivetLock lock = client.semaphore(
+                name,
+                permits,
+                new LockOptions().setLease(leaseLength).setPrefix(prefix).setOwner(owner));
         ProcessSignal.handleAll(this::onSignal);
         Future<Lease> acquired = wait == null ? acquireWithoutLimit(lock) : lock.acquire(wait);
         CompletableFuture.anyOf(

@@ -1,6 +1,6 @@
 package io.trivet.cli;
 
-import io.trivet.client.NotDoneException;
+import io.trivet.api.NotDoneException;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.trivet.cli;
 
+import io.trivet.api.TrivetException;
 import io.trivet.certs.CertsCommand;
-import io.trivet.client.TrivetException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +48,10 @@ public final class TrivetCli {
         commands.put("delete", KeyCommands.Delete::new);
         commands.put("increment", KeyCommands.Increment::new);
         commands.put("list", ListKeysCommand::new);
+        commands.put("count", CountKeysCommand::new);
         commands.put("watch", WatchKeysCommand::new);
         commands.put("lock", LockCommand::new);
+        commands.put("locks", ListLocksCommand::new);
         commands.put("status", StatusCommands.Status::new);
         commands.put("doctor", DoctorCommand::new);
         commands.put("workers", StatusCommands.Workers::new);

@@ -1,8 +1,8 @@
 package io.trivet.cli;
 
-import io.trivet.client.KeyEvent;
+import io.trivet.api.KeyEvent;
+import io.trivet.api.WatchOptions;
 import io.trivet.client.KeyWatch;
-import io.trivet.client.WatchOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.Iterator;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.trivet.cli;
 
-import io.trivet.client.NotDoneException;
+import io.trivet.api.NotDoneException;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -93,13 +93,13 @@ final class WorkerCommands {
         }
 
         private String askForConfirmation(NotDoneException refusal) {
-            String id = refusal.problem().getString("confirm");
+            String id = (String) refusal.problem().get("confirm");
             if (clusterId != null) {
                 throw new CliFailure(
                         CliFailure.NOT_DONE,
                         "--confirm is not the id of this cluster. Nothing was changed. Check the URL.");
             }
-            streams.tell(refusal.problem().getString("risk"));
+            streams.tell((String) refusal.problem().get("risk"));
             if (!streams.inputIsTerminal()) {
                 throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + id);
             }

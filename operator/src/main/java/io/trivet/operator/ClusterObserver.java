@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.trivet.client.TrivetException;
+import io.trivet.api.TrivetException;
 import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.plan.ClusterReport;
 import io.trivet.operator.plan.ObservedCluster;

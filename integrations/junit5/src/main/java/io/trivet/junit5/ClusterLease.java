@@ -24,7 +24,8 @@ final class ClusterLease implements AutoCloseable {
 
     ClusterLease(TrivetClusterOptions options) {
         this.options = options;
-        this.idle = IDLE_BY_OPTIONS.computeIfAbsent(options.toJson().encode(), key -> new ConcurrentLinkedQueue<>());
+        this.idle =
+                IDLE_BY_OPTIONS.computeIfAbsent(options.toFields().toString(), key -> new ConcurrentLinkedQueue<>());
         this.cluster = Optional.ofNullable(idle.poll()).orElseGet(() -> TrivetCluster.start(options));
     }
 

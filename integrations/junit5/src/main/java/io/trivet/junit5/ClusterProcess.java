@@ -1,10 +1,11 @@
 package io.trivet.junit5;
 
-import io.vertx.core.json.JsonObject;
+import io.trivet.postgres.FormLine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -19,8 +20,8 @@ final class ClusterProcess implements AutoCloseable {
 
     private final Process process;
 
-    private final CompletableFuture<JsonObject> ended = new CompletableFuture<>();
-    private volatile CompletableFuture<JsonObject> reply = new CompletableFuture<>();
+    private final CompletableFuture<Map<String, String>> ended = new CompletableFuture<>();
+    private volatile CompletableFuture<Map<String, String>> reply = new CompletableFuture<>();
 
     ClusterProcess(ProcessBuilder command) throws IOException {
         process = command.start();
@@ -32,31 +33,23 @@ final class ClusterProcess implements AutoCloseable {
     }
 
     /** Returns the command's result. An interrupt does not end the wait, so a reply never reaches the next command. */
-    synchronized Object call(String activity, JsonObject command) {
-        send(command);
-        return awaitResult(activity);
-    }
+    synchronized Map<String, String> call(String activity, Map<String, String> command) {
 
-    /** Call {@link #awaitResult} before any thread sends another command. */
-    void send(JsonObject command) {
         reply = new CompletableFuture<>();
         PrintStream input = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         // If this write fails, the process has ended, and its output tells why.
-        input.println(command.encode());
-    }
-
-    Object awaitResult(String activity) {
-        JsonObject answer = reply.applyToEither(ended, json -> json)
+        input.println(FormLine.encode(command));
+        Map<String, String> answer = reply.applyToEither(ended, first -> first)
                 .completeOnTimeout(null, REPLY_TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .join();
         if (answer == null) {
             close();
-            answer = JsonObject.of("error", "The cluster was stopped, because it did not respond.");
+            answer = Map.of("error", "The cluster was stopped, because it did not respond.");
         }
         if (answer.containsKey("error")) {
-            throw new IllegalStateException("Cannot " + activity + ". " + answer.getString("error"));
+            throw new IllegalStateException("Cannot " + activity + ". " + answer.get("error"));
         }
-        return answer.getValue("result");
+        return answer;
     }
 
     private void readOutput() {
@@ -64,7 +57,7 @@ final class ClusterProcess implements AutoCloseable {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 if (line.startsWith(REPLY_PREFIX)) {
-                    reply.complete(new JsonObject(line.substring(REPLY_PREFIX.length())));
+                    reply.complete(FormLine.decode(line.substring(REPLY_PREFIX.length())));
                 } else if (other.length() < MAX_OUTPUT_CHARS) {
                     other.append('\n').append(line);
                 }
@@ -72,7 +65,7 @@ final class ClusterProcess implements AutoCloseable {
         } catch (IOException e) {
             other.append('\n').append(e);
         } finally {
-            ended.complete(JsonObject.of("error", "The cluster is closed or has crashed. Its output was:" + other));
+            ended.complete(Map.of("error", "The cluster is closed or has crashed. Its output was:" + other));
         }
     }
 

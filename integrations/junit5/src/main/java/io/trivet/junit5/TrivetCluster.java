@@ -5,13 +5,13 @@ import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,18 +30,20 @@ public final class TrivetCluster implements AutoCloseable {
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterProcess process;
-    private final Vertx vertx;
-    private final JsonObject nodes;
+
+    /** The keys are a node's name and a field, as in {@code w1.url}. */
+    private final Map<String, String> nodes;
+
     private final Optional<String> token;
 
-    private TrivetCluster(ClusterProcess process, JsonObject options) {
+    /** Created on demand, because the tests of a Spring application have no Vert.x. */
+    private Vertx vertx;
+
+    private TrivetCluster(ClusterProcess process, Map<String, String> options) {
         this.process = process;
-        this.token = Optional.ofNullable(options.getJsonObject("settings").getString("TOKEN"));
-        process.send(options);
-        // Vert.x loads its classes while the nodes start.
-        this.vertx = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
+        this.token = Optional.ofNullable(options.get("TOKEN"));
         try {
-            this.nodes = (JsonObject) process.awaitResult("start the Trivet cluster");
+            this.nodes = process.call("start the Trivet cluster", options);
         } catch (RuntimeException e) {
             closeAfter(e);
             throw e;
@@ -50,10 +52,11 @@ public final class TrivetCluster implements AutoCloseable {
 
     /** Starts a new, empty cluster and waits until it is ready. Close it when you are done. */
     public static TrivetCluster start(TrivetClusterOptions options) {
-        JsonObject json = options.toJson();
+        Map<String, String> fields = options.toFields();
         try {
-            ProcessBuilder command = ServerInstallation.install().clusterCommand(json.getBoolean("realistic"));
-            return new TrivetCluster(new ClusterProcess(command), json);
+            ProcessBuilder command =
+                    ServerInstallation.install().clusterCommand(Boolean.parseBoolean(fields.get("realistic")));
+            return new TrivetCluster(new ClusterProcess(command), fields);
         } catch (IOException e) {
             throw new IllegalStateException(
                     "Cannot install the Trivet server (" + e + "). Set XDG_CACHE_HOME to use another directory.", e);
@@ -81,38 +84,42 @@ public final class TrivetCluster implements AutoCloseable {
     }
 
     private List<String> namesStartingWith(String letter) {
-        return nodes.fieldNames().stream()
-                .filter(name -> name.startsWith(letter))
+        return nodes.keySet().stream()
+                .filter(field -> field.startsWith(letter) && field.endsWith(".url"))
+                .map(field -> field.replace(".url", ""))
                 .toList();
     }
 
     /** Returns the URLs of all nodes. */
     public List<String> urls() {
-        return nodes.fieldNames().stream().map(this::url).toList();
+        return namesStartingWith("").stream().map(this::url).toList();
     }
 
     /** Returns a URL such as {@code http://127.0.0.1:10001}. It stays the same when the node restarts. */
     public String url(String node) {
-        return describe(node).getString("url");
+        return describe(node, "url");
     }
 
     /** Returns the {@code postgresql://} URI of a worker's database, with the user and the password. */
     public String postgresUri(String worker) {
-        return Optional.ofNullable(describe(worker).getString("postgres"))
+        return Optional.ofNullable(describe(worker, "postgres"))
                 .orElseThrow(() -> new IllegalArgumentException(worker + " is a controller and has no database."));
     }
 
     /** Returns everything that the node has logged. */
     public String log(String node) {
         try {
-            return new String(Files.readAllBytes(Path.of(describe(node).getString("log"))), StandardCharsets.UTF_8);
+            return new String(Files.readAllBytes(Path.of(describe(node, "log"))), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new IllegalStateException("Cannot read the log of " + node + ".", e);
         }
     }
 
     /** Returns a Vert.x instance that closes with the cluster. */
-    public Vertx vertx() {
+    public synchronized Vertx vertx() {
+        if (vertx == null) {
+            vertx = Vertx.vertx(new VertxOptions().setUseDaemonThread(true));
+        }
         return vertx;
     }
 
@@ -120,15 +127,14 @@ public final class TrivetCluster implements AutoCloseable {
     public TrivetClientOptions clientOptions() {
         TrivetClientOptions options =
                 new TrivetClientOptions().setAddresses(urls()).setTimeout(CLIENT_TIMEOUT);
-        options.setCaPath(describe("w1").getString("ca"))
-                .setToken(describe("w1").getString("token"));
+        options.setCaPath(describe("w1", "ca")).setToken(describe("w1", "token"));
         token.ifPresent(options::setToken);
         return options;
     }
 
     /** Creates a client. Close it when you are done. */
     public TrivetClient newClient() {
-        return TrivetClient.create(vertx, clientOptions());
+        return TrivetClient.create(vertx(), clientOptions());
     }
 
     /** Returns the worker that serves the key. Just after a fault, this can still be the previous leader. */
@@ -173,7 +179,11 @@ public final class TrivetCluster implements AutoCloseable {
     @Override
     public void close() {
         try (process) {
-            awaitClosed(vertx.close());
+            synchronized (this) {
+                if (vertx != null) {
+                    awaitClosed(vertx.close());
+                }
+            }
         }
     }
 
@@ -198,17 +208,21 @@ public final class TrivetCluster implements AutoCloseable {
     }
 
     private void control(String command, String node) {
-        describe(node);
+        url(node);
         call(command + " " + node, command, node);
     }
 
     private String call(String activity, String command, String argument) {
-        return (String) process.call(activity, JsonObject.of("command", command, "argument", argument));
+        return process.call(activity, Map.of("command", command, "argument", argument))
+                .get("result");
     }
 
-    private JsonObject describe(String node) {
-        return Optional.ofNullable(nodes.getJsonObject(node))
-                .orElseThrow(() -> new IllegalArgumentException("Unknown node '" + node + "'. This cluster has "
-                        + String.join(", ", nodes.fieldNames()) + "."));
+    /** Returns null if the node lacks the field. */
+    private String describe(String node, String field) {
+        if (!nodes.containsKey(node + ".url")) {
+            throw new IllegalArgumentException(
+                    "Unknown node '" + node + "'. This cluster has " + String.join(", ", namesStartingWith("")) + ".");
+        }
+        return nodes.get(node + "." + field);
     }
 }

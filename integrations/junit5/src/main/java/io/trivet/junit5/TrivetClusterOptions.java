@@ -1,6 +1,5 @@
 package io.trivet.junit5;
 
-import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -13,7 +12,7 @@ public final class TrivetClusterOptions {
     private static final Pattern RESERVED_SETTINGS = Pattern.compile(
             "NAME|SEED_NODES|HTTP_CERTS|(HTTP|CLUSTER|BUS|POSTGRES)_(HOST|PORT)|POSTGRES_(DATABASE|USER|PASSWORD)");
 
-    private final Map<String, Object> settings = new TreeMap<>();
+    private final Map<String, String> settings = new TreeMap<>();
     private int workers = 1;
     private int controllers;
     private boolean realistic;
@@ -62,18 +61,18 @@ public final class TrivetClusterOptions {
     }
 
     /** Returns a snapshot, which is equal for options that describe the same cluster. */
-    JsonObject toJson() {
+    Map<String, String> toFields() {
         if (!secure
                 && !settings.containsKey("TOKEN")
                 && (settings.containsKey("USERS_FILE") || settings.containsKey("OIDC_ISSUER"))) {
             throw new IllegalArgumentException("The test kit needs access to a cluster with users. Also set TOKEN.");
         }
-        return new JsonObject()
-                .put("workers", workers)
-                .put("controllers", workers > 1 ? Math.max(1, controllers) : controllers)
-                .put("realistic", realistic)
-                .put("secure", secure)
-                .put("settings", new JsonObject(new TreeMap<>(settings)));
+        Map<String, String> fields = new TreeMap<>(settings);
+        fields.put("workers", Integer.toString(workers));
+        fields.put("controllers", Integer.toString(workers > 1 ? Math.max(1, controllers) : controllers));
+        fields.put("realistic", Boolean.toString(realistic));
+        fields.put("secure", Boolean.toString(secure));
+        return fields;
     }
 
     private static int inRange(String option, int value, int min, int max) {

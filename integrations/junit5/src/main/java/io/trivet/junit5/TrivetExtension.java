@@ -2,6 +2,7 @@ package io.trivet.junit5;
 
 import io.trivet.client.TrivetClient;
 import java.util.Optional;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -9,6 +10,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -17,18 +20,35 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *
  * <p>The cluster is a single worker, unless {@link WithTrivet} asks for more. Test classes that ask for the same
  * cluster share it. After each test, the extension heals the cluster, closes the test's client and deletes all keys.
+ *
+ * <p>While a test class runs, the system property {@code trivet.url} has the URLs of its cluster. Spring Boot reads it.
  */
 public final class TrivetExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+        implements TestInstancePreConstructCallback,
+                BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                ParameterResolver {
+    private static final String URL_PROPERTY = "trivet.url";
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(TrivetExtension.class);
 
     /** JUnit calls this constructor. */
     public TrivetExtension() {}
 
+    /** With one instance for all tests, Spring starts its application before {@link #beforeAll}. */
+    @Override
+    public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
+        if (context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS))) {
+            beforeAll(context);
+        }
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
-        scope(context);
+        System.setProperty(
+                URL_PROPERTY, String.join(",", scope(context).lease.cluster().urls()));
     }
 
     @Override
@@ -44,19 +64,21 @@ public final class TrivetExtension
 
     @Override
     public void afterAll(ExtensionContext context) {
+        System.clearProperty(URL_PROPERTY);
         end(context, false);
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return type == TrivetClient.class || type == TrivetCluster.class;
+        // The tests of a Spring application have no Vert.x client on their class path.
+        return type == TrivetCluster.class || type.getName().equals("io.trivet.client.TrivetClient");
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Scope scope = scope(context);
-        return parameter.getParameter().getType() == TrivetClient.class ? scope.client() : scope.lease.cluster();
+        return parameter.getParameter().getType() == TrivetCluster.class ? scope.lease.cluster() : scope.client();
     }
 
     /** A store also returns the values of enclosing contexts, so a test finds the scope of its class. */

@@ -1,6 +1,6 @@
 package io.trivet.shareddata;
 
-import io.trivet.client.LockOptions;
+import io.trivet.api.LockOptions;
 import java.io.ObjectInputFilter;
 import java.time.Duration;
 import java.util.Objects;

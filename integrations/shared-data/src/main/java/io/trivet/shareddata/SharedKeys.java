@@ -1,14 +1,14 @@
 package io.trivet.shareddata;
 
+import io.trivet.api.ConditionFailedException;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.TrivetException;
+import io.trivet.api.WriteOptions;
 import io.trivet.client.Batch;
-import io.trivet.client.ConditionFailedException;
-import io.trivet.client.KeyValue;
-import io.trivet.client.ListOptions;
-import io.trivet.client.NotDoneException;
-import io.trivet.client.OutcomeUnknownException;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.TrivetException;
-import io.trivet.client.WriteOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -51,7 +51,7 @@ record SharedKeys(Vertx vertx, TrivetClient client, Duration timeout) {
         start(() -> client.get(key))
                 .compose(found -> found.isPresent()
                         ? change.apply(
-                                found.get().value(),
+                                Buffer.buffer(found.get().value()),
                                 new WriteOptions().setIfMatch(found.get().etag()))
                         : change.apply(null, new WriteOptions().setIfAbsent()))
                 .onComplete(result::complete, cause -> {

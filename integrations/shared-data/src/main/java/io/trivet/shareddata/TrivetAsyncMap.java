@@ -1,8 +1,8 @@
 package io.trivet.shareddata;
 
-import io.trivet.client.KeyValue;
+import io.trivet.api.KeyValue;
+import io.trivet.api.WriteOptions;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.WriteOptions;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;
@@ -37,7 +37,8 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
     @Override
     public Future<V> get(K key) {
         return store.start(() -> client.get(storedKey(key)))
-                .map(found -> found.map(entry -> decode(entry.value())).orElse(null));
+                .map(found ->
+                        found.map(entry -> decode(Buffer.buffer(entry.value()))).orElse(null));
     }
 
     @Override
@@ -110,14 +111,14 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
     @Override
     public Future<List<V>> values() {
         List<V> values = new ArrayList<>();
-        return store.forEach(prefix, true, entry -> values.add(decode(entry.value())))
+        return store.forEach(prefix, true, entry -> values.add(decode(Buffer.buffer(entry.value()))))
                 .map(values);
     }
 
     @Override
     public Future<Map<K, V>> entries() {
         Map<K, V> entries = new HashMap<>();
-        return store.forEach(prefix, true, entry -> entries.put(keyOf(entry), decode(entry.value())))
+        return store.forEach(prefix, true, entry -> entries.put(keyOf(entry), decode(Buffer.buffer(entry.value()))))
                 .map(entries);
     }
 

@@ -1,6 +1,6 @@
 package io.trivet.shareddata;
 
-import io.trivet.client.LockOptions;
+import io.trivet.api.LockOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.Completable;
@@ -24,7 +24,7 @@ import java.util.Objects;
  * Stores the asynchronous maps, locks and counters of {@code vertx.sharedData()} in Trivet. The application's own
  * manager keeps the membership, the event bus and the synchronous maps.
  *
- * <p>A write that fails with {@link io.trivet.client.OutcomeUnknownException} may have been applied. After any other
+ * <p>A write that fails with {@link io.trivet.api.OutcomeUnknownException} may have been applied. After any other
  * failure, nothing has changed. Every lock is a {@link LeasedLock}.
  */
 public final class TrivetClusterManager implements ClusterManager {

@@ -1,7 +1,6 @@
 package io.trivet.shareddata;
 
-import io.trivet.client.KeyValue;
-import io.trivet.client.NotDoneException;
+import io.trivet.api.NotDoneException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.Counter;
@@ -11,7 +10,8 @@ record TrivetCounter(SharedKeys store, String key) implements Counter {
     @Override
     public Future<Long> get() {
         return store.start(() -> store.client().get(key))
-                .map(found -> parse(found.map(KeyValue::value).orElse(null)));
+                .map(found ->
+                        parse(found.map(entry -> Buffer.buffer(entry.value())).orElse(null)));
     }
 
     @Override

@@ -13,7 +13,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A local cluster for the test kit, on free ports and in a temporary directory. Closing it leaves nothing behind. */
@@ -44,13 +46,13 @@ final class DisposableCluster implements AutoCloseable {
     }
 
     /** Starts all nodes on copies of a cached database, and returns their addresses and log files by name. */
-    JsonObject start(DirectoryCache cache) throws IOException {
+    Map<String, String> start(DirectoryCache cache) throws IOException {
         Path empty = cache.get("empty", this::createEmptyDatabase);
         startOn(
                 spec.controllers() > 0
                         ? empty
                         : cache.get("bootstrapped-" + spec.bootstrapId(), target -> bootstrap(empty, target)));
-        JsonObject description = new JsonObject();
+        Map<String, String> description = new LinkedHashMap<>();
         for (NodeProcess node : nodes) {
             JsonObject json = cluster.security()
                     .clientCredentials()
@@ -59,7 +61,8 @@ final class DisposableCluster implements AutoCloseable {
             cluster.postgresOf(node.name())
                     .ifPresent(
                             postgres -> json.put("postgres", postgres.access().url()));
-            description.put(node.name(), json);
+            json.forEach(field -> description.put(
+                    node.name() + "." + field.getKey(), field.getValue().toString()));
         }
         return description;
     }

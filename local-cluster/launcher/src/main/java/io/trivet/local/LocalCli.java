@@ -1,8 +1,8 @@
 package io.trivet.local;
 
+import io.trivet.api.TrivetException;
 import io.trivet.auth.UsersFileException;
 import io.trivet.cli.CliRuntime;
-import io.trivet.client.TrivetException;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.Terminal;

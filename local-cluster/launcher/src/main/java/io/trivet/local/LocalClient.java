@@ -1,11 +1,11 @@
 package io.trivet.local;
 
+import io.trivet.api.TrivetException;
 import io.trivet.cli.CliRuntime;
 import io.trivet.cli.MoveProgressBar;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
-import io.trivet.client.TrivetException;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.trivet.local;
 
-import io.trivet.client.TrivetException;
+import io.trivet.api.TrivetException;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.trivet.local;
 
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.TrivetException;
 import io.trivet.client.Batch;
-import io.trivet.client.KeyValue;
-import io.trivet.client.ListOptions;
-import io.trivet.client.TrivetException;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonObject;

@@ -6,21 +6,22 @@ import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.DirectoryCache;
+import io.trivet.postgres.FormLine;
 import io.trivet.postgres.PostgresException;
-import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The program that runs one cluster for the test kit. It reads a JSON command from each line of its standard input, and
- * prints a JSON reply. The first line describes the cluster.
+ * The program that runs one cluster for the test kit. It reads a command from each line of its standard input, and
+ * prints a reply. Both are a {@link FormLine}. The first line describes the cluster.
  *
  * <p>The program destroys the cluster when its input ends. The system closes that pipe even if the test is killed.
  */
@@ -46,11 +47,11 @@ public final class TestKitServer {
         Thread reader = new Thread(this::readCommands, "commands");
         reader.setDaemon(true);
         reader.start();
-        try (DisposableCluster cluster = new DisposableCluster(TestKitSpec.fromJson(nextCommand()), cancellation)) {
+        try (DisposableCluster cluster = new DisposableCluster(TestKitSpec.fromFields(nextCommand()), cancellation)) {
             reply(() -> cluster.start(cache));
             while (true) {
-                JsonObject command = nextCommand();
-                reply(() -> execute(cluster, command.getString("command"), command.getString("argument")));
+                Map<String, String> command = nextCommand();
+                reply(() -> Map.of("result", execute(cluster, command.get("command"), command.get("argument"))));
             }
         } catch (UserError ended) {
             terminal.printError(ended.getMessage());
@@ -74,25 +75,25 @@ public final class TestKitServer {
         return result;
     }
 
-    private void reply(Callable<Object> action) {
-        JsonObject reply = new JsonObject();
+    private void reply(Callable<Map<String, String>> action) {
+        Map<String, String> reply;
         try {
-            reply.put("result", action.call());
+            reply = action.call();
         } catch (UserError | PostgresException | UsersFileException e) {
-            reply.put("error", e.getMessage());
+            reply = Map.of("error", String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            reply.put("error", e.toString());
+            reply = Map.of("error", e.toString());
         }
-        terminal.println(REPLY_PREFIX + reply.encode());
+        terminal.println(REPLY_PREFIX + FormLine.encode(reply));
     }
 
-    private JsonObject nextCommand() throws InterruptedException {
+    private Map<String, String> nextCommand() throws InterruptedException {
         String line = null;
         while (line == null) {
             cancellation.throwIfCancelled();
             line = commands.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return new JsonObject(line);
+        return FormLine.decode(line);
     }
 
     /** Runs on its own thread, so that the end of the input also cancels a running command. */

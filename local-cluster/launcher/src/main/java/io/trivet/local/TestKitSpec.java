@@ -20,13 +20,15 @@ import java.util.TreeMap;
 record TestKitSpec(int workers, int controllers, boolean realistic, boolean secure, JsonObject settings) {
     private static final int FEW_PARTITIONS = 16;
 
-    static TestKitSpec fromJson(JsonObject json) {
+    /** All fields but these four are settings. */
+    static TestKitSpec fromFields(Map<String, String> fields) {
+        JsonObject settings = new JsonObject(new TreeMap<>(fields));
         return new TestKitSpec(
-                json.getInteger("workers"),
-                json.getInteger("controllers"),
-                json.getBoolean("realistic"),
-                json.getBoolean("secure", false),
-                json.getJsonObject("settings"));
+                Integer.parseInt((String) settings.remove("workers")),
+                Integer.parseInt((String) settings.remove("controllers")),
+                Boolean.parseBoolean((String) settings.remove("realistic")),
+                Boolean.parseBoolean((String) settings.remove("secure")),
+                settings);
     }
 
     ClusterSpec onPort(int port) {

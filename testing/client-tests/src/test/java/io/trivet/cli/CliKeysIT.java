@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.LockOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
@@ -71,6 +72,22 @@ class CliKeysIT {
     }
 
     @Test
+    void limitsCountsAndDeletesByPrefix(TrivetClient client) {
+        trivet("increment tmp/a --max 1 --ttl 1h").exits(0);
+        trivet("increment tmp/a --max 1").exits(4);
+        trivet("put tmp/b x").exits(0);
+        client.lock("job", new LockOptions().setOwner("Ann")).tryAcquire().await();
+
+        assertEquals(
+                "tmp/a\ntmp/b\n",
+                trivet("delete --prefix tmp/ --dry-run").exits(0).out());
+        assertEquals("2\n", trivet("count tmp/").out());
+        assertEquals(2, trivet("delete --prefix tmp/ -o json").json().getInteger("deleted"));
+        assertEquals("1\n", trivet("count").out());
+        assertEquals("Ann", trivet("locks -o json").json().getString("owner"));
+    }
+
+    @Test
     void explainsHttpsToAPlainPort() {
         String err;
         // On a busy machine, the timeout can pass before the handshake fails.
@@ -117,6 +134,10 @@ class CliKeysIT {
                 "get \uFFFD",
                 "list -0",
                 "list --limit 0",
+                "delete a --dry-run",
+                "delete --prefix a --if-match *",
+                "lock a --permits 0 -- true",
+                "locks --prefix a",
                 "lock a true",
                 "lock a ls -- b",
                 "lock a --lease 3s --kill-after 301ms -- true",

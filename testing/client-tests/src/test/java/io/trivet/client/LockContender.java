@@ -1,45 +1,30 @@
 package io.trivet.client;
 
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.pgclient.PgConnection;
-import io.vertx.sqlclient.Tuple;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import io.trivet.api.LockOptions;
+import io.trivet.blocking.BlockingLock;
+import io.trivet.blocking.Trivet;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
 
-/** A process of {@link FrozenHolderIT}. It runs one step for each line of input, and prints the result. */
+/** The Java process of {@link LockContestIT}. Its only argument is the URL of the protected resource. */
 final class LockContender {
-    static final String RESULT = "result: ";
-
     private LockContender() {}
 
-    /** Takes a node's URL, the URI of PostgreSQL and the guarded update. */
-    public static void main(String[] args) {
-        try (BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            Vertx vertx = Vertx.vertx();
-            TrivetLock lock = TrivetClient.create(vertx, args[0]).lock("nightly", LockFixture.SHORT);
-            var update = PgConnection.connect(vertx, args[1]).await().preparedQuery(args[2]);
-            while (commands.readLine() != null) {
-                Lease lease = LockFixture.granted(lock.request());
-                Future<String> loss = LockFixture.lossOf(lease);
-                update.execute(Tuple.of(lease.fencingNumber(), "fresh")).await();
-                System.out.println(RESULT + lease.fencingNumber());
-
-                // The test freezes the process here. It then writes like a holder that has just checked its lease.
-                if (commands.readLine() != null) {
-                    boolean held = lease.isHeld();
-                    int rows = update.execute(Tuple.of(lease.fencingNumber(), "stale"))
-                            .await()
-                            .rowCount();
-                    loss.timeout(1, TimeUnit.MINUTES).await();
-                    System.out.println(RESULT + "held=" + held + " rows=" + rows);
+    public static void main(String[] arguments) throws IOException {
+        LockOptions options = new LockOptions().setLease(Duration.ofSeconds(LockContestIT.LEASE_SECONDS));
+        BlockingLock lock = Trivet.create(System.getenv("TRIVET_URL")).lock("nightly", options);
+        while (true) {
+            long askedAt = System.currentTimeMillis();
+            try (io.trivet.blocking.Lease lease = lock.acquire()) {
+                for (String step : List.of("first", "last")) {
+                    URI.create("%s/%s/%d/%d".formatted(arguments[0], step, lease.fencingNumber(), askedAt))
+                            .toURL()
+                            .openStream()
+                            .close();
                 }
             }
-        } catch (Exception failure) {
-            System.out.println(RESULT + failure);
         }
-        System.exit(0);
     }
 }

@@ -3,6 +3,9 @@ package io.trivet.client;
 import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.api.LockOptions;
+import io.trivet.api.LockStatus;
+import io.trivet.api.NotDoneException;
 import io.trivet.junit5.TrivetCluster;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -45,18 +48,14 @@ abstract class LockFixture {
         return other;
     }
 
-    /** Returns the keys that contain the text. */
-    List<KeyValue> keys(String text) {
-        return client.list("").await().entries().stream()
-                .filter(entry -> entry.key().contains(text))
-                .toList();
+    LockStatus status() {
+        return client.lock("a").status().await();
     }
 
     void awaitWaiters(int count) {
-        awaitInCluster(() -> keys(".waiter.").size() == count);
+        awaitInCluster(() -> status().waiters().size() == count);
     }
 
-    /** Ends before a waiter's periodic attempt, which would hide a missed event. */
     static Lease granted(LockRequest request) {
         return request.lease().timeout(25, TimeUnit.SECONDS).await();
     }

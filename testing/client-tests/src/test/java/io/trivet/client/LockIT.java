@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.KeyValue;
+import io.trivet.api.LockOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
 import io.trivet.junit5.WithTrivet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -81,17 +85,16 @@ class LockIT extends LockFixture {
             holder = granted(waiter);
         }
         waiters.forEach(waiter -> waiter.cancel().await());
-        assertEquals(keys("tickets"), keys(""));
-        assertTrue(keys("tickets").get(0).expiresAt().isPresent());
+        assertEquals(List.of(), client.listLocks("locks/").await());
     }
 
     @Test
     void aFormerHolderCannotReleaseItsSuccessor() {
         Lease former = granted(client.lock("a", LONG).request());
-        client.delete(keys("holder").get(0).key()).await();
+        client.delete("locks/a").await();
         granted(client.lock("a", LONG).request());
         former.release().await();
-        assertEquals(1, keys("holder").size());
+        assertEquals(1, status().holders().size());
     }
 
     @Test
@@ -103,7 +106,7 @@ class LockIT extends LockFixture {
         other.lock("in progress", LONG).request();
         other.close().await();
 
-        assertEquals(keys("tickets"), keys(""));
+        awaitInCluster(() -> client.listLocks("locks/").await().isEmpty());
         assertTrue(lossOf(lease).await().contains("closed"));
         assertEquals("closed", refusal(waiter.lease()));
         assertEquals("closed", refusal(other.lock("a").tryAcquire()));
@@ -121,13 +124,14 @@ class LockIT extends LockFixture {
     }
 
     @Test
-    void namesAndKindsDoNotCollide() {
-        for (String name : List.of("a/lock.waiter.1", "a/b", "a%2Fb", "a", "ü ..")) {
+    void namesDoNotCollide() {
+        for (String name : List.of("a/b", "a%2Fb", "a", "ü ..")) {
             assertTrue(client.lock(name).tryAcquire().await().isPresent());
-            assertTrue(client.semaphore(name, 1).tryAcquire().await().isPresent());
+            assertTrue(
+                    client.semaphore(name, 2).tryAcquire().await().isEmpty(), "The lowest number of permits counts.");
         }
         assertThrows(IllegalArgumentException.class, () -> client.lock(""));
-        assertThrows(IllegalArgumentException.class, () -> client.lock("/".repeat(400)));
+        assertThrows(IllegalArgumentException.class, () -> client.lock("/".repeat(1_020)));
         assertThrows(IllegalArgumentException.class, () -> client.semaphore("a", 0));
         assertThrows(IllegalArgumentException.class, () -> client.lock("a", new LockOptions().setLease(Duration.ZERO)));
     }
@@ -159,7 +163,6 @@ class LockIT extends LockFixture {
         LockRequest second = election.campaign("host two");
         assertEquals("host one", seen.take());
 
-        client.touch(keys("holder").get(0).key(), MINUTE).await();
         assertEquals(Optional.of("host one"), election.leader().await());
         term.release().await();
         String next = seen.take();
@@ -188,9 +191,24 @@ class LockIT extends LockFixture {
             }
             turns.add(chain);
         }
-        String leader = cluster.leaderOf("locks/a/lock.holder.0");
+        String leader = cluster.leaderOf("locks/a");
         awaitInCluster(() -> holders.size() >= 3);
         cluster.pause(leader);
         Future.all(turns).await();
+    }
+
+    @Test
+    void aLeaseAndTheQueueSurviveTheLossOfTheirNode() {
+        Lease holder = granted(client.lock("a", LONG).request());
+        LockRequest first = newClient().lock("a", LONG).request();
+        awaitWaiters(1);
+        LockRequest second = newClient().lock("a", LONG).request();
+        awaitWaiters(2);
+        cluster.kill("w1");
+
+        assertEquals(holder.id(), status().holders().get(0).leaseId());
+        holder.release().await();
+        granted(first).release().await();
+        granted(second);
     }
 }

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.LockOptions;
+import io.trivet.api.LockStatus;
 import io.trivet.junit5.WithTrivet;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,41 +39,10 @@ class LockMessagesIT extends LockFixture {
     }
 
     @Test
-    void aFreeLockTakesOneReadAndOneWrite() {
-        granted(newClient(proxy.clientOptions())
-                .lock("a", new LockOptions(LONG).setPrefix("shop/"))
-                .request());
-        assertEquals(
-                List.of("GET /v1/kv/shop/a/lock.tickets", "PUT /v1/kv/shop/a/lock.holder.0"),
-                proxy.requests.stream()
-                        .filter(line -> line.contains("/v1/kv"))
-                        .map(line -> line.split("\\?")[0])
-                        .distinct()
-                        .toList());
-    }
-
-    @Test
-    void onlyTheFirstWaiterLooksAtTheHolder() {
-        Lease holder = granted(client.lock("a", LONG).request());
-        LockRequest first = client.lock("a", LONG).request();
-        awaitWaiters(1);
-        client.lock("a", LONG).request();
-        awaitWaiters(2);
-        newClient(proxy.clientOptions()).lock("a", LONG).request();
-        awaitInCluster(() -> proxy.hasSeen("GET /v1/watch"));
-        holder.release().await();
-        granted(first);
-        assertEquals(
-                List.of(),
-                proxy.requests.stream().filter(line -> line.contains("holder")).toList());
-    }
-
-    @Test
-    void aHolderAndAWaiterThatAreCutOffExpire() {
+    void aHolderThatIsCutOffExpires() {
         TrivetLock lock = impatientClient().lock("a", SHORT);
         Lease holder = granted(lock.request());
-        LockRequest waiter = lock.request();
-        awaitInCluster(() -> proxy.hasSeen("GET /v1/watch") || !holder.isHeld());
+
         proxy.holdsRequest = line -> true;
 
         Lease next = granted(client.lock("a", LONG).request());
@@ -80,60 +50,57 @@ class LockMessagesIT extends LockFixture {
         assertTrue(lossOf(holder).await().contains("not renewed in time"));
         assertTrue(next.fencingNumber() > holder.fencingNumber());
 
-        List<KeyValue> before = keys("holder");
-        awaitInCluster(() -> proxy.hasSeen("DELETE /v1/kv/locks/a/lock.holder"));
+        LockStatus before = status();
+        awaitInCluster(() -> proxy.hasSeen("DELETE /v1/locks/a"));
         proxy.holdsRequest = line -> false;
         proxy.deliverHeld();
-        assertEquals(before, keys("holder"), "Late renewals and releases must not affect the next holder.");
-        next.release().await();
-        granted(waiter);
+        assertEquals(before, status(), "Late renewals and releases must not affect the next holder.");
     }
 
     @Test
-    void aLeaseCountsFromSending() {
-        proxy.dropsResponse = line -> line.startsWith("PUT");
-        // A key that other tests have made hot can reject the first attempt, and the proxy would hide that answer.
-        Future<?> slow = newClient(proxy.clientOptions().setTimeout(MINUTE))
-                .lock("unused", SHORT)
-                .tryAcquire();
-        awaitInCluster(() -> proxy.hasSeen("PUT"));
-        cluster.vertx().timer(SHORT.getLease().toMillis()).await();
-        proxy.dropsResponse = line -> false;
-        assertEquals("lease-expired", refusal(slow));
+    void aLeaseCountsFromTheEndOfTheWait() {
+        Lease holder = granted(client.lock("a", LONG).request());
+        LockRequest waiter = newClient(proxy.clientOptions())
+                .lock("a", new LockOptions().setLease(Duration.ofSeconds(3)))
+                .request();
+        awaitWaiters(1);
+        cluster.vertx().timer(3_000).await();
+        holder.release().await();
+
+        assertTrue(granted(waiter).fencingNumber() > holder.fencingNumber());
     }
 
     @Test
-    void renewalsKeepTheLockUntilItsKeyIsReplaced() {
+    void renewalsKeepTheLockUntilItsKeyIsDeleted() {
         awaitInCluster(() -> {
             Lease lease = granted(client.lock("a", SHORT).request());
             cluster.vertx().timer(1_200).await();
-            boolean kept = !keys("holder").isEmpty() && lease.isHeld();
-            client.put("locks/a/lock.holder.0", "other", new WriteOptions().setTtl(SHORT.getLease()))
-                    .await();
-            return lossOf(lease).await().contains("was deleted") && kept;
+            boolean kept = !status().holders().isEmpty() && lease.isHeld();
+            client.delete("locks/a").await();
+            return lossOf(lease).await().contains("somebody else") && kept;
         });
     }
 
     @Test
-    void anUnconfirmedKeyIsDeleted() {
-        proxy.dropsResponse = line -> line.startsWith("PUT");
+    void anUnconfirmedGrantIsReleased() {
+        proxy.dropsResponse = line -> line.startsWith("POST");
         TrivetClient unlucky = impatientClient();
-        // On a slow machine the deletion can time out too, so each try has its own lock.
+        // On a slow machine the release can time out too, so each try has its own lock.
         List<String> names = new ArrayList<>();
         awaitInCluster(() -> {
             names.add(UUID.randomUUID().toString());
             refusal(unlucky.lock(names.get(names.size() - 1), LONG).tryAcquire());
             return names.stream()
-                    .anyMatch(name -> proxy.hasSeen("DELETE /v1/kv/locks/" + name)
-                            && keys(name).isEmpty());
+                    .anyMatch(name -> proxy.hasSeen("DELETE /v1/locks/" + name)
+                            && client.get("locks/" + name).await().isEmpty());
         });
     }
 
     @Test
-    void aHolderWithoutRenewalsKeepsItsKeyForTheWholeLease() {
+    void aHolderWithoutRenewalsKeepsItsLockForTheWholeLease() {
         Duration length = Duration.ofSeconds(4);
         TrivetLock lock = newClient(proxy.clientOptions()).lock("a", new LockOptions().setLease(length));
-        proxy.holdsRequest = line -> line.startsWith("POST");
+        proxy.holdsRequest = line -> line.startsWith("PUT");
         long start = System.nanoTime();
         lossOf(granted(lock.request())).await();
         awaitInCluster(() -> proxy.hasSeen("DELETE"));
@@ -143,7 +110,7 @@ class LockMessagesIT extends LockFixture {
 
     @Test
     void aLateWriteBlocksOthersOnlyUntilItExpires() {
-        proxy.holdsRequest = line -> line.startsWith("PUT");
+        proxy.holdsRequest = line -> line.startsWith("POST");
         refusal(impatientClient().lock("a", SHORT).tryAcquire());
         proxy.deliverHeld();
         granted(client.lock("a", LONG).request());

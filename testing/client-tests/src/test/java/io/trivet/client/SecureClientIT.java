@@ -4,6 +4,8 @@ import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.api.NotDoneException;
+import io.trivet.api.WriteOptions;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.config.Config;
+import io.trivet.api.LockOptions;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
 import io.trivet.client.Batch;
 import io.trivet.client.FaultyProxy;
 import io.trivet.client.Lease;
-import io.trivet.client.LockOptions;
-import io.trivet.client.NotDoneException;
-import io.trivet.client.OutcomeUnknownException;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.junit5.TrivetCluster;

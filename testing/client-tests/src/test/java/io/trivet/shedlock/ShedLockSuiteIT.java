@@ -2,6 +2,7 @@ package io.trivet.shedlock;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.blocking.Trivet;
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
@@ -17,22 +18,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TrivetExtension.class)
 final class ShedLockSuiteIT extends AbstractExtensibleLockProviderIntegrationTest {
     private TrivetClient client;
-    private TrivetLockProvider provider;
+    private Trivet trivet;
 
     @BeforeEach
     void open(TrivetCluster cluster, TrivetClient observer) {
         client = observer;
-        provider = TrivetLockProvider.create(cluster.url("w1"));
+        trivet = Trivet.create(cluster.url("w1"));
     }
 
     @AfterEach
     void close() {
-        provider.close();
+        trivet.close();
     }
 
     @Override
     protected ExtensibleLockProvider getLockProvider() {
-        return provider;
+        return new TrivetLockProvider(trivet);
     }
 
     @Override

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.client.KeyValue;
+import io.trivet.api.KeyValue;
+import io.trivet.blocking.Trivet;
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
@@ -27,18 +28,20 @@ final class TrivetLockProviderIT {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration DAY = Duration.ofDays(1);
 
+    private Trivet trivet;
     private TrivetLockProvider provider;
 
     @BeforeEach
     void open(TrivetCluster cluster) {
-        provider = TrivetLockProvider.builder(cluster.url("w1"))
+        trivet = Trivet.builder(cluster.url("w1"))
                 .timeout(Duration.ofSeconds(30))
                 .build();
+        provider = new TrivetLockProvider(trivet);
     }
 
     @AfterEach
     void close() {
-        provider.close();
+        trivet.close();
     }
 
     @Test
@@ -78,8 +81,8 @@ final class TrivetLockProviderIT {
 
     @Test
     void aFailureIsNotMistakenForATakenLock() {
-        assertThrows(IllegalArgumentException.class, () -> TrivetLockProvider.create("ftp://localhost"));
-        provider.close();
+
+        trivet.close();
         assertThrows(LockException.class, () -> provider.lock(job(HOUR)));
     }
 

@@ -58,12 +58,13 @@ final class ArchitectureTest {
         assertEquals(Set.of(), folders, "Add these folders to " + ARCHITECTURE);
     }
 
+    /** Each of the two clients has a {@code Lease}, and an application uses only one of them. */
     @Test
     void noClassNameOccursTwice() throws IOException {
         Set<Path> names = new HashSet<>();
         List<Path> repeated = RepositoryFiles.endingWith(".java").stream()
                 .map(Path::getFileName)
-                .filter(name -> !name.endsWith("package-info.java") && !names.add(name))
+                .filter(name -> !name.endsWith("package-info.java") && !name.endsWith("Lease.java") && !names.add(name))
                 .toList();
         assertEquals(List.of(), repeated);
     }
@@ -92,7 +93,8 @@ final class ArchitectureTest {
     private static List<Path> productFiles() throws IOException {
         String main = Path.of("src", "main", "java").toString();
         return RepositoryFiles.endingWith(".java").stream()
-                .filter(file -> ROOT.relativize(file).toString().contains(main))
+                .filter(file ->
+                        ROOT.relativize(file).toString().contains(main) && !file.startsWith(ROOT.resolve("examples")))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.trivet.repository;
 import static io.trivet.fixture.TestRun.ROOT;
 import static io.trivet.repository.RepositoryFiles.findAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,22 @@ final class DocumentsTest {
                     .forEach(name -> unknown.add(ROOT.relativize(page) + ": " + name));
         }
         assertEquals(List.of(), unknown);
+    }
+
+    /** A comment with an example's path stands before each block that quotes it. */
+    @Test
+    void everyQuoteIsInItsExample() throws IOException {
+        int quotes = 0;
+        for (Path page : RepositoryFiles.endingWith(".md")) {
+            for (String quote : findAll(page, "(?s)<!-- (examples/.*?)\\n```$")) {
+                String[] pathAndCode = quote.split(" -->\\s+```\\w+", 2);
+                String example = Files.readString(ROOT.resolve(pathAndCode[0])).replaceAll("\\s", "");
+                assertTrue(
+                        example.contains(pathAndCode[1].replaceAll("\\s", "")), page + " misquotes " + pathAndCode[0]);
+                quotes++;
+            }
+        }
+        assertTrue(quotes > 0);
     }
 
     private static boolean exists(Path page, String link) throws IOException {

@@ -20,6 +20,9 @@ class VersionTest {
             deploy/k8s/operator.yaml                                   | "trivet:(\\S+)"
             docs/how-to/kubernetes.md                                  | trivet:(\\d\\S+)
             docs/how-to/test-your-application.md                       | trivet-.*\\s+<version>(.+)</version>
+            docs/how-to/use-with-spring.md                             | trivet-.*\\s+<version>(.+)</version>
+            examples/spring-boot/pom.xml                               | trivet-.*\\s+<version>(.+)</version>
+            examples/vertx/pom.xml                                     | trivet-.*\\s+<version>(.+)</version>
             docs/how-to/use-with-frameworks.md                         | the version `(.+?)`
             docs/java-tutorial.md                                      | trivet-.*\\s+<version>(.+)</version>
             """)

@@ -8,19 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.ConditionFailedException;
+import io.trivet.api.Consistency;
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.TrivetException;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
 import io.trivet.client.Batch;
-import io.trivet.client.ConditionFailedException;
-import io.trivet.client.Consistency;
-import io.trivet.client.KeyPage;
-import io.trivet.client.KeyValue;
-import io.trivet.client.ListOptions;
-import io.trivet.client.NotDoneException;
-import io.trivet.client.ReadOptions;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.TrivetException;
-import io.trivet.client.WriteOptions;
-import io.trivet.client.WriteResult;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.WithTrivet;
 import io.vertx.core.Future;
@@ -64,7 +64,7 @@ class ClientOperationsIT {
                     && read.modifiedAt().isPresent());
             assertEquals(
                     List.of(written.etag(), "image/png", 1L), List.of(read.etag(), read.contentType(), read.version()));
-            assertArrayEquals(bytes, read.value().getBytes());
+            assertArrayEquals(bytes, read.value());
             assertEquals(List.of(read), client.list(key).await().entries());
             assertTrue(client.delete(key).await());
             assertFalse(client.delete(key).await());

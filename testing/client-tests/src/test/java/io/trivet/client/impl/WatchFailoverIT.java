@@ -4,13 +4,13 @@ import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.client.KeyEvent;
-import io.trivet.client.KeyEvent.Type;
-import io.trivet.client.KeyValue;
+import io.trivet.api.KeyEvent;
+import io.trivet.api.KeyEvent.Type;
+import io.trivet.api.KeyValue;
+import io.trivet.api.WatchOptions;
+import io.trivet.api.WriteOptions;
 import io.trivet.client.KeyView;
 import io.trivet.client.TrivetClient;
-import io.trivet.client.WatchOptions;
-import io.trivet.client.WriteOptions;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.WithTrivet;
 import java.time.Duration;

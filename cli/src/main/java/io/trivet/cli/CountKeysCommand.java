@@ -1,0 +1,25 @@
+package io.trivet.cli;
+
+import io.vertx.core.json.JsonObject;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Prints the number of keys with a prefix. */
+@Command(
+        description = {"Counts keys.", "The time grows with their number, as for a list."},
+        footer = {"  trivet count", "  trivet count sessions/"})
+final class CountKeysCommand extends ClientCommand {
+    @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of the keys. Default: all keys.")
+    private String prefix = "";
+
+    @Override
+    int run() {
+        long count = client.count(prefix).await();
+        if (shared.json()) {
+            streams.printJson(JsonObject.of("prefix", prefix, "count", count));
+        } else {
+            streams.printFields(Long.toString(count));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,57 @@
+package io.trivet.api;
+
+import java.time.Duration;
+import java.util.Objects;
+
+/** The options of a lock, a semaphore or an election. */
+public final class LockOptions {
+    private Duration lease = Duration.ofSeconds(15);
+    private String prefix = "locks/";
+    private String owner = "";
+
+    /** Creates the default options. */
+    public LockOptions() {}
+
+    /** Copies other options. */
+    public LockOptions(LockOptions other) {
+        lease = other.lease;
+        prefix = other.prefix;
+        owner = other.owner;
+    }
+
+    /** Returns the length of the lease. */
+    public Duration getLease() {
+        return lease;
+    }
+
+    /** Sets how long a dead holder blocks the others, from 1 s to 1 day. The default is 15 s. */
+    public LockOptions setLease(Duration lease) {
+        this.lease = Objects.requireNonNull(lease, "lease");
+        return this;
+    }
+
+    /** Returns the prefix of the lock's key. */
+    public String getPrefix() {
+        return prefix;
+    }
+
+    /**
+     * Sets the prefix of the lock's key, which your user must be allowed to read and write. It ends with a slash, and
+     * the default is {@code locks/}. Locks with different prefixes are independent.
+     */
+    public LockOptions setPrefix(String prefix) {
+        this.prefix = Objects.requireNonNull(prefix, "prefix");
+        return this;
+    }
+
+    /** Returns the description of the holder. */
+    public String getOwner() {
+        return owner;
+    }
+
+    /** Describes the holder of a lock or permit in up to 512 characters, for people who list the locks. */
+    public LockOptions setOwner(String owner) {
+        this.owner = Objects.requireNonNull(owner, "owner");
+        return this;
+    }
+}

@@ -1,0 +1,130 @@
+package io.trivet.api;
+
+import java.time.Duration;
+import java.util.UUID;
+
+/** The options of a write. A condition that does not hold gives a {@link ConditionFailedException}. */
+public final class WriteOptions {
+    private String ifMatch;
+    private String ifNoneMatch;
+    private Duration ttl;
+    private Long max;
+    private String contentType;
+    private boolean acksAll;
+    private UUID idempotencyKey;
+    private Duration timeout;
+
+    /** Creates the default options. */
+    public WriteOptions() {}
+
+    /** Copies other options. */
+    public WriteOptions(WriteOptions other) {
+        ifMatch = other.ifMatch;
+        ifNoneMatch = other.ifNoneMatch;
+        ttl = other.ttl;
+        max = other.max;
+        contentType = other.contentType;
+        acksAll = other.acksAll;
+        idempotencyKey = other.idempotencyKey;
+        timeout = other.timeout;
+    }
+
+    /** Writes only if the key is absent. */
+    public WriteOptions setIfAbsent() {
+        return setIfNoneMatch("*");
+    }
+
+    /** Returns the required ETag, or null. */
+    public String getIfMatch() {
+        return ifMatch;
+    }
+
+    /** Writes only if the key has this ETag. With {@code *}, writes only if the key exists. */
+    public WriteOptions setIfMatch(String ifMatch) {
+        this.ifMatch = ifMatch;
+        return this;
+    }
+
+    /** Returns the excluded ETag, or null. */
+    public String getIfNoneMatch() {
+        return ifNoneMatch;
+    }
+
+    /** Writes only if the key does not have this ETag. With {@code *}, writes only if the key is absent. */
+    public WriteOptions setIfNoneMatch(String ifNoneMatch) {
+        this.ifNoneMatch = ifNoneMatch;
+        return this;
+    }
+
+    /** Returns the time to live, or null. */
+    public Duration getTtl() {
+        return ttl;
+    }
+
+    /** Lets the key expire after this time. An increment sets this expiry only if it creates the key. */
+    public WriteOptions setTtl(Duration ttl) {
+        this.ttl = ttl;
+        return this;
+    }
+
+    /** Returns the limit of an increment, or null. */
+    public Long getMax() {
+        return max;
+    }
+
+    /** Fails an increment with a {@link LimitExceededException} if it would raise the counter above this number. */
+    public WriteOptions setMax(long max) {
+        this.max = max;
+        return this;
+    }
+
+    /** Returns the media type, or null for the default. */
+    public String getContentType() {
+        return contentType;
+    }
+
+    /** Sets the media type that a put stores with the value. */
+    public WriteOptions setContentType(String contentType) {
+        this.contentType = contentType;
+        return this;
+    }
+
+    /** Returns whether the write waits for all replicas. */
+    public boolean isAcksAll() {
+        return acksAll;
+    }
+
+    /**
+     * Lets a put or an increment wait for all replicas, for two thirds of the timeout. A majority still suffices for
+     * success; see {@link WriteResult#replicas()}.
+     */
+    public WriteOptions setAcksAll(boolean acksAll) {
+        this.acksAll = acksAll;
+        return this;
+    }
+
+    /** Returns the idempotency key, or null if the client creates one. */
+    public UUID getIdempotencyKey() {
+        return idempotencyKey;
+    }
+
+    /**
+     * Repeats an identical write after an {@link OutcomeUnknownException}, within 30 s of its first attempt. The
+     * outcome stays unknown until a leader answers.
+     */
+    public WriteOptions setIdempotencyKey(UUID idempotencyKey) {
+        this.idempotencyKey = idempotencyKey;
+        return this;
+    }
+
+    /** Returns the timeout, or null for the client's timeout. */
+    public Duration getTimeout() {
+        return timeout;
+    }
+
+    /** Replaces the client's timeout for this call. */
+    public WriteOptions setTimeout(Duration timeout) {
+        this.timeout = timeout;
+        return this;
+    }
+}

@@ -1,0 +1,2 @@
+/** The options, results and exceptions of both Java clients. They depend only on Java itself. */
+package io.trivet.api;

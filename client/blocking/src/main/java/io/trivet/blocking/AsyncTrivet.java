@@ -1,0 +1,111 @@
+package io.trivet.blocking;
+
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The calls of {@link Trivet} without waiting. Futures complete on a thread for callbacks, where your code may block.
+ * Cancelling a future stops the call's retries, but a write may already have been applied.
+ */
+public final class AsyncTrivet {
+    private final KeyCalls calls;
+
+    AsyncTrivet(KeyCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Reads a key. The result is empty if the key does not exist. */
+    public CompletableFuture<Optional<KeyValue>> get(String key) {
+        return get(key, new ReadOptions());
+    }
+
+    /** Reads a key with another consistency or timeout. */
+    public CompletableFuture<Optional<KeyValue>> get(String key, ReadOptions options) {
+        return calls.get(key, options).toFuture();
+    }
+
+    /** Stores text as UTF-8, and clears the key's expiry. */
+    public CompletableFuture<WriteResult> put(String key, String value) {
+        return put(key, value, new WriteOptions());
+    }
+
+    /** Stores text with conditions or an expiry. The default content type is {@code text/plain}. */
+    public CompletableFuture<WriteResult> put(String key, String value, WriteOptions options) {
+        return calls.put(key, value, options).toFuture();
+    }
+
+    /** Stores bytes. The default content type is {@code application/octet-stream}. */
+    public CompletableFuture<WriteResult> put(String key, byte[] value, WriteOptions options) {
+        return calls.put(key, value, options).toFuture();
+    }
+
+    /** Stores an object as JSON. See {@link JsonCodec}. */
+    public CompletableFuture<WriteResult> putJson(String key, Object value) {
+        return putJson(key, value, new WriteOptions());
+    }
+
+    /** Stores an object as JSON, with conditions or an expiry. */
+    public CompletableFuture<WriteResult> putJson(String key, Object value, WriteOptions options) {
+        return calls.putJson(key, value, options).toFuture();
+    }
+
+    /** Deletes a key, and returns whether it existed. */
+    public CompletableFuture<Boolean> delete(String key) {
+        return delete(key, new WriteOptions());
+    }
+
+    /** Deletes a key if the conditions in the options hold, and returns whether it existed. */
+    public CompletableFuture<Boolean> delete(String key, WriteOptions options) {
+        return calls.delete(key, options).toFuture();
+    }
+
+    /** Adds to a counter, and returns the sum. An absent key counts as 0. */
+    public CompletableFuture<Long> increment(String key, long delta) {
+        return increment(key, delta, new WriteOptions());
+    }
+
+    /** Adds to a counter, and returns the sum. With the options {@code ttl} and {@code max}, this is a rate limit. */
+    public CompletableFuture<Long> increment(String key, long delta, WriteOptions options) {
+        return calls.increment(key, delta, options).toFuture();
+    }
+
+    /** Sets a new expiry, and keeps the value and the ETag. An absent key fails with the type {@code no-such-key}. */
+    public CompletableFuture<WriteResult> touch(String key, Duration ttl) {
+        return touch(key, ttl, new WriteOptions());
+    }
+
+    /** Sets a new expiry if the conditions in the options hold. */
+    public CompletableFuture<WriteResult> touch(String key, Duration ttl, WriteOptions options) {
+        return calls.touch(key, ttl, options).toFuture();
+    }
+
+    /** Counts the keys that start with the prefix. The count is not a snapshot. */
+    public CompletableFuture<Long> count(String prefix) {
+        return calls.count(prefix).toFuture();
+    }
+
+    /** Deletes the keys that start with the prefix, one by one, and returns their number. You can repeat this call. */
+    public CompletableFuture<Long> deletePrefix(String prefix) {
+        return calls.deletePrefix(prefix).toFuture();
+    }
+
+    /** Reads a JSON value as an object. The result is empty if the key does not exist. */
+    public <T> CompletableFuture<Optional<T>> getJson(String key, Class<T> type) {
+        CompletableFuture<Optional<KeyValue>> read = get(key);
+        CompletableFuture<Optional<T>> parsed = read.thenApply(found -> found.map(entry -> calls.parse(entry, type)));
+        parsed.whenComplete((value, failure) -> read.cancel(false));
+        return parsed;
+    }
+
+    /** Returns one page of the keys that start with the prefix, in byte order. */
+    public CompletableFuture<KeyPage> list(String prefix, ListOptions options) {
+        return calls.page(prefix, options).toFuture();
+    }
+}

@@ -1,0 +1,15 @@
+package io.trivet.blocking;
+
+import java.io.IOException;
+
+/**
+ * Converts typed values. The default handles records, beans and {@code java.time}. It is a renamed copy of Jackson, so
+ * it <b>ignores Jackson's annotations</b>. To use them, implement this interface with your own mapper.
+ */
+public interface JsonCodec {
+    /** Returns the value as JSON in UTF-8. */
+    byte[] write(Object value) throws IOException;
+
+    /** Parses JSON in UTF-8. */
+    <T> T read(byte[] json, Class<T> type) throws IOException;
+}

@@ -1,0 +1,71 @@
+package io.trivet.blocking;
+
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Starts the calls for keys. {@link Trivet} waits for them, and {@link AsyncTrivet} turns them into futures. */
+record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
+    PendingCall<Optional<KeyValue>> get(String key, ReadOptions options) {
+        return runtime.start("get", key, client -> client.get(key, options));
+    }
+
+    PendingCall<WriteResult> put(String key, String value, WriteOptions options) {
+        return runtime.start("put", key, client -> client.put(key, value, options));
+    }
+
+    PendingCall<WriteResult> put(String key, byte[] value, WriteOptions options) {
+        return runtime.start("put", key, client -> client.put(key, Buffer.buffer(value), options));
+    }
+
+    PendingCall<WriteResult> putJson(String key, Object value, WriteOptions options) {
+        try {
+            String type = Objects.requireNonNullElse(options.getContentType(), "application/json");
+            return put(key, json.write(value), new WriteOptions(options).setContentType(type));
+        } catch (IOException failure) {
+            throw new IllegalArgumentException(
+                    "The value for '" + key + "' cannot be written as JSON. Nothing was changed.", failure);
+        }
+    }
+
+    <T> T parse(KeyValue entry, Class<T> type) {
+        try {
+            return json.read(entry.value(), type);
+        } catch (IOException failure) {
+            throw new IllegalArgumentException(
+                    "The value of '" + entry.key() + "' is not JSON for " + type.getName() + ".", failure);
+        }
+    }
+
+    PendingCall<Boolean> delete(String key, WriteOptions options) {
+        return runtime.start("delete", key, client -> client.delete(key, options));
+    }
+
+    PendingCall<Long> increment(String key, long delta, WriteOptions options) {
+        return runtime.start("increment", key, client -> client.increment(key, delta, options));
+    }
+
+    PendingCall<WriteResult> touch(String key, Duration ttl, WriteOptions options) {
+        return runtime.start("touch", key, client -> client.touch(key, ttl, options));
+    }
+
+    PendingCall<KeyPage> page(String prefix, ListOptions options) {
+        return runtime.start("list", prefix, client -> client.list(prefix, options));
+    }
+
+    PendingCall<Long> count(String prefix) {
+        return runtime.start("count", prefix, client -> client.count(prefix));
+    }
+
+    PendingCall<Long> deletePrefix(String prefix) {
+        return runtime.start("delete-prefix", prefix, client -> client.deletePrefix(prefix));
+    }
+}

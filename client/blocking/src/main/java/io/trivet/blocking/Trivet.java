@@ -1,0 +1,225 @@
+package io.trivet.blocking;
+
+import io.trivet.api.KeyEvent;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.LockOptions;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.ViewOptions;
+import io.trivet.api.WatchOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import io.trivet.client.KeyView;
+import io.trivet.client.KeyWatch;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * A client of a Trivet cluster with plain, blocking methods. Create one, share it between threads, and close it at the
+ * end. Your code never runs on the client's event loop, so slow code cannot delay other calls or cost you a lock.
+ *
+ * <p>A call has one of three outcomes within its timeout. It succeeds, throws a {@link NotDoneException}, or throws an
+ * {@link OutcomeUnknownException}. A write is applied at most once, however often the client retries it. An interrupt
+ * ends a call with the type {@code cancelled}, and the thread stays interrupted.
+ */
+public final class Trivet implements AutoCloseable {
+    private static final int PAGE_KEYS = 1_000;
+
+    private final BlockingRuntime runtime;
+    private final KeyCalls calls;
+
+    Trivet(BlockingRuntime runtime, JsonCodec json) {
+        this.runtime = runtime;
+        this.calls = new KeyCalls(runtime, json);
+    }
+
+    /** Creates a client from URLs such as {@code http://localhost:8000}, without waiting for the cluster. */
+    public static Trivet create(String... urls) {
+        return builder(urls).build();
+    }
+
+    /** Starts a client with other options. An argument may contain several URLs, separated by commas. */
+    public static TrivetBuilder builder(String... urls) {
+        return new TrivetBuilder(urls);
+    }
+
+    /** Returns the same calls with {@link CompletableFuture}. */
+    public AsyncTrivet async() {
+        return new AsyncTrivet(calls);
+    }
+
+    /** Reads a key. The result is empty if the key does not exist. */
+    public Optional<KeyValue> get(String key) {
+        return get(key, new ReadOptions());
+    }
+
+    /** Reads a key with another consistency or timeout. */
+    public Optional<KeyValue> get(String key, ReadOptions options) {
+        return calls.get(key, options).await();
+    }
+
+    /** Stores text as UTF-8, and clears the key's expiry. */
+    public WriteResult put(String key, String value) {
+        return put(key, value, new WriteOptions());
+    }
+
+    /** Stores text with conditions or an expiry. The default content type is {@code text/plain}. */
+    public WriteResult put(String key, String value, WriteOptions options) {
+        return calls.put(key, value, options).await();
+    }
+
+    /** Stores bytes. The default content type is {@code application/octet-stream}. */
+    public WriteResult put(String key, byte[] value, WriteOptions options) {
+        return calls.put(key, value, options).await();
+    }
+
+    /** Stores an object as JSON. See {@link JsonCodec}. */
+    public WriteResult putJson(String key, Object value) {
+        return putJson(key, value, new WriteOptions());
+    }
+
+    /** Stores an object as JSON, with conditions or an expiry. */
+    public WriteResult putJson(String key, Object value, WriteOptions options) {
+        return calls.putJson(key, value, options).await();
+    }
+
+    /** Deletes a key, and returns whether it existed. */
+    public boolean delete(String key) {
+        return delete(key, new WriteOptions());
+    }
+
+    /** Deletes a key if the conditions in the options hold, and returns whether it existed. */
+    public boolean delete(String key, WriteOptions options) {
+        return calls.delete(key, options).await();
+    }
+
+    /** Adds to a counter, and returns the sum. An absent key counts as 0. */
+    public long increment(String key, long delta) {
+        return increment(key, delta, new WriteOptions());
+    }
+
+    /** Adds to a counter, and returns the sum. With the options {@code ttl} and {@code max}, this is a rate limit. */
+    public long increment(String key, long delta, WriteOptions options) {
+        return calls.increment(key, delta, options).await();
+    }
+
+    /** Sets a new expiry, and keeps the value and the ETag. An absent key fails with the type {@code no-such-key}. */
+    public WriteResult touch(String key, Duration ttl) {
+        return touch(key, ttl, new WriteOptions());
+    }
+
+    /** Sets a new expiry if the conditions in the options hold. */
+    public WriteResult touch(String key, Duration ttl, WriteOptions options) {
+        return calls.touch(key, ttl, options).await();
+    }
+
+    /** Counts the keys that start with the prefix. The count is not a snapshot. */
+    public long count(String prefix) {
+        return calls.count(prefix).await();
+    }
+
+    /** Deletes the keys that start with the prefix, one by one, and returns their number. You can repeat this call. */
+    public long deletePrefix(String prefix) {
+        return calls.deletePrefix(prefix).await();
+    }
+
+    /** Reads a JSON value as an object. The result is empty if the key does not exist. */
+    public <T> Optional<T> getJson(String key, Class<T> type) {
+        return get(key).map(entry -> parseJson(entry, type));
+    }
+
+    /** Converts a value from a read, a list or a watch. Other content gives an {@link IllegalArgumentException}. */
+    public <T> T parseJson(KeyValue entry, Class<T> type) {
+        return calls.parse(entry, type);
+    }
+
+    /** Returns the keys that start with the prefix, in byte order. The iterator reads each page when it needs it. */
+    public Iterable<KeyValue> list(String prefix) {
+        return list(prefix, new ListOptions().setLimit(PAGE_KEYS));
+    }
+
+    /** Lists keys with other options. The limit is the size of each page. */
+    public Iterable<KeyValue> list(String prefix, ListOptions options) {
+        ListOptions first = new ListOptions(options);
+        return () -> new KeyIterator(calls, prefix, new ListOptions(first));
+    }
+
+    /** Returns an empty batch, which sends many operations in few requests. */
+    public BlockingBatch batch() {
+        return new BlockingBatch(runtime);
+    }
+
+    /** Watches the keys that start with the prefix. The watch covers every change after this method has returned. */
+    public Subscription watch(String prefix, Consumer<KeyEvent> listener) {
+        return watch(prefix, new WatchOptions(), listener);
+    }
+
+    /** Watches with other options. The listener gets one event at a time, and the watch waits for it. */
+    public Subscription watch(String prefix, WatchOptions options, Consumer<KeyEvent> listener) {
+        Objects.requireNonNull(listener, "listener");
+        KeyWatch watch = runtime.open("watch", prefix, runtime.client().watch(prefix, options), KeyWatch::close);
+        Promise<Void> ended = Promise.promise();
+        watch.pause()
+                .exceptionHandler(ended::tryFail)
+                .endHandler(ended::tryComplete)
+                .handler(event -> runtime.runCallback(() -> {
+                    BlockingRuntime.logFailureOf(() -> listener.accept(event));
+                    watch.fetch(1);
+                }))
+                .fetch(1);
+        return new Subscription(runtime, ended.future(), watch::close);
+    }
+
+    /** Loads the keys that start with the prefix into a local map that stays current. */
+    public BlockingView view(String prefix) {
+        return view(prefix, new ViewOptions());
+    }
+
+    /** Loads a view with other limits. */
+    public BlockingView view(String prefix, ViewOptions options) {
+        return new BlockingView(
+                runtime, runtime.open("view", prefix, runtime.client().view(prefix, options), KeyView::close));
+    }
+
+    /** Returns the lock with this name and a lease of 15 s. */
+    public BlockingLock lock(String name) {
+        return lock(name, new LockOptions());
+    }
+
+    /** Returns a lock with another lease, prefix or owner. To elect a leader, set the owner to your address. */
+    public BlockingLock lock(String name, LockOptions options) {
+        return semaphore(name, 1, options);
+    }
+
+    /** Returns a lock that admits up to {@code permits} holders, from 1 to 1,000. */
+    public BlockingLock semaphore(String name, int permits) {
+        return semaphore(name, permits, new LockOptions());
+    }
+
+    /** Returns a semaphore with another lease, prefix or owner. */
+    public BlockingLock semaphore(String name, int permits, LockOptions options) {
+        return new BlockingLock(
+                runtime,
+                name,
+                runtime.client().semaphore(name, permits, options),
+                runtime.client().election(name, options));
+    }
+
+    /** Returns the response of {@code GET /v1/cluster}, with maps and lists for the objects and arrays of its JSON. */
+    public Map<String, Object> clusterStatus() {
+        return runtime.await("cluster", "", runtime.client().admin().cluster()).getMap();
+    }
+
+    /** Releases all locks within the timeout, and ends all calls, watches and views. */
+    @Override
+    public void close() {
+        runtime.close();
+    }
+}

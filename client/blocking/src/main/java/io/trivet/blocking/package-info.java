@@ -1,0 +1,2 @@
+/** The client for any Java application. Start with {@link io.trivet.blocking.Trivet}. */
+package io.trivet.blocking;

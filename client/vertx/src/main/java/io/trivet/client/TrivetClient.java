@@ -1,0 +1,188 @@
+package io.trivet.client;
+
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.LockOptions;
+import io.trivet.api.LockStatus;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.ViewOptions;
+import io.trivet.api.WatchOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import io.trivet.client.impl.ClusterClient;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A client of a Trivet cluster. It sends each operation to the leader of its key, and retries at other nodes.
+ *
+ * <p>A call has one of three outcomes within its timeout. It succeeds, fails with {@link NotDoneException}, or fails
+ * with {@link OutcomeUnknownException}. A write is applied at most once, however often the client retries it.
+ *
+ * <p>You can use a client from any thread. Futures complete on the caller's context, and plain threads can use {@link
+ * Future#await()}. Calls that are in progress together have no order. A call with invalid options throws an {@link
+ * IllegalArgumentException}.
+ */
+public interface TrivetClient {
+    /**
+     * Creates a client without waiting for the cluster. A client that a verticle creates is closed with that verticle.
+     *
+     * @throws IllegalArgumentException if an option is invalid; the message names the option
+     */
+    static TrivetClient create(Vertx vertx, TrivetClientOptions options) {
+        return new ClusterClient(vertx, options);
+    }
+
+    /** Creates a client with default options, from URLs such as {@code http://localhost:8000}. */
+    static TrivetClient create(Vertx vertx, String... addresses) {
+        return create(vertx, new TrivetClientOptions().setAddresses(List.of(addresses)));
+    }
+
+    /** Reads a key. The result is empty if the key does not exist. */
+    default Future<Optional<KeyValue>> get(String key) {
+        return get(key, new ReadOptions());
+    }
+
+    /** Reads a key with another consistency or timeout. */
+    Future<Optional<KeyValue>> get(String key, ReadOptions options);
+
+    /**
+     * Waits until a key exists. The result is empty if the key is still absent after the wait.
+     *
+     * @param wait from 100 ms to 30 s; it adds to the client's timeout
+     */
+    Future<Optional<KeyValue>> waitForKey(String key, Duration wait);
+
+    /**
+     * Waits until a key changes. The result is empty if the key is gone, and {@code known} if nothing has changed.
+     *
+     * @param wait from 100 ms to 30 s; it adds to the client's timeout
+     */
+    Future<Optional<KeyValue>> waitForChange(KeyValue known, Duration wait);
+
+    /** Stores text as UTF-8, and clears the key's expiry. */
+    default Future<WriteResult> put(String key, String value) {
+        return put(key, value, new WriteOptions());
+    }
+
+    /** Stores text as UTF-8. The default content type is {@code text/plain}. */
+    Future<WriteResult> put(String key, String value, WriteOptions options);
+
+    /** Stores bytes, and clears the key's expiry. */
+    default Future<WriteResult> put(String key, Buffer value) {
+        return put(key, value, new WriteOptions());
+    }
+
+    /** Stores a copy of the bytes. The default content type is {@code application/octet-stream}. */
+    Future<WriteResult> put(String key, Buffer value, WriteOptions options);
+
+    /** Deletes a key, and returns whether it existed. */
+    default Future<Boolean> delete(String key) {
+        return delete(key, new WriteOptions());
+    }
+
+    /** Deletes a key if the conditions in the options hold, and returns whether it existed. */
+    Future<Boolean> delete(String key, WriteOptions options);
+
+    /** Adds to a counter, and returns the sum. An absent key counts as 0. The key keeps its expiry. */
+    default Future<Long> increment(String key, long delta) {
+        return increment(key, delta, new WriteOptions());
+    }
+
+    /** Adds to a counter, and returns the sum. With the options {@code ttl} and {@code max}, this is a rate limit. */
+    Future<Long> increment(String key, long delta, WriteOptions options);
+
+    /** Sets a new expiry, and keeps the value and the ETag. An absent key fails with the type {@code no-such-key}. */
+    default Future<WriteResult> touch(String key, Duration ttl) {
+        return touch(key, ttl, new WriteOptions());
+    }
+
+    /** Sets a new expiry if the conditions in the options hold. */
+    Future<WriteResult> touch(String key, Duration ttl, WriteOptions options);
+
+    /** Returns the first page of the keys that start with the prefix, with their values. */
+    default Future<KeyPage> list(String prefix) {
+        return list(prefix, new ListOptions());
+    }
+
+    /** Returns one page of keys in byte order. Each key is as fresh as a read, but a page is not a snapshot. */
+    Future<KeyPage> list(String prefix, ListOptions options);
+
+    /** Counts the keys that start with the prefix. The count is not a snapshot, and each request has the timeout. */
+    Future<Long> count(String prefix);
+
+    /**
+     * Deletes the keys that start with the prefix, one by one. Keys that others write meanwhile may stay. After an
+     * {@link OutcomeUnknownException}, some keys may be deleted, and you can repeat the call.
+     *
+     * @param prefix must not be empty
+     * @return the number of deleted keys; it can be too low if the client had to retry
+     */
+    Future<Long> deletePrefix(String prefix);
+
+    /** Watches the keys that start with the prefix, with their values. */
+    default Future<KeyWatch> watch(String prefix) {
+        return watch(prefix, new WatchOptions());
+    }
+
+    /** Watches the keys that start with the prefix. The watch covers every change after the future has completed. */
+    Future<KeyWatch> watch(String prefix, WatchOptions options);
+
+    /** Loads the keys that start with the prefix into a local map that stays current. */
+    default Future<KeyView> view(String prefix) {
+        return view(prefix, new ViewOptions());
+    }
+
+    /** Loads a view with other limits. The client's timeout applies to the connection and to each page of keys. */
+    Future<KeyView> view(String prefix, ViewOptions options);
+
+    /** Returns an empty batch, which sends many operations in few requests. */
+    Batch batch();
+
+    /** Returns the lock with this name and a lease of 15 s. */
+    default TrivetLock lock(String name) {
+        return lock(name, new LockOptions());
+    }
+
+    /** Returns the lock with this name. An invalid name or option gives an {@link IllegalArgumentException}. */
+    TrivetLock lock(String name, LockOptions options);
+
+    /** Returns a lock that admits up to {@code permits} holders, with a lease of 15 s. */
+    default TrivetLock semaphore(String name, int permits) {
+        return semaphore(name, permits, new LockOptions());
+    }
+
+    /**
+     * Returns a lock that admits several holders.
+     *
+     * @param permits from 1 to 1,000; if holders disagree, the lowest number counts
+     */
+    TrivetLock semaphore(String name, int permits, LockOptions options);
+
+    /** Returns the election with this name and a lease of 15 s. */
+    default LeaderElection election(String name) {
+        return election(name, new LockOptions());
+    }
+
+    /** Returns the election with this name. */
+    LeaderElection election(String name, LockOptions options);
+
+    /** Lists the locks, semaphores and elections that are in use under a prefix such as {@code locks/}. */
+    Future<List<LockStatus>> listLocks(String prefix);
+
+    /** Returns the cluster's status and the admin commands. */
+    TrivetAdmin admin();
+
+    /**
+     * Releases all locks within the timeout, and closes all connections. Calls in progress fail with the type {@code
+     * closed}, as not done or unknown.
+     */
+    Future<Void> close();
+}

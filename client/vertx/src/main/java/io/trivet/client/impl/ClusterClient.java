@@ -1,0 +1,170 @@
+package io.trivet.client.impl;
+
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.LockOptions;
+import io.trivet.api.LockStatus;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.ViewOptions;
+import io.trivet.api.WatchOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import io.trivet.client.Batch;
+import io.trivet.client.KeyView;
+import io.trivet.client.KeyWatch;
+import io.trivet.client.LeaderElection;
+import io.trivet.client.TrivetAdmin;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.trivet.client.TrivetLock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Implements {@link TrivetClient}. It reads all arguments on the caller's thread, so callers can reuse them. */
+public final class ClusterClient implements TrivetClient {
+    private final CallDispatcher dispatcher;
+    private final LockManager locks;
+
+    /** Null if the calls cannot be cancelled. */
+    private final Future<Problem> cancelled;
+
+    /** Use {@link TrivetClient#create(Vertx, TrivetClientOptions)} instead. */
+    public ClusterClient(Vertx vertx, TrivetClientOptions options) {
+        dispatcher = new CallDispatcher(vertx, new TrivetClientOptions(options));
+        locks = new LockManager(dispatcher);
+        cancelled = null;
+    }
+
+    private ClusterClient(ClusterClient shared, Future<Problem> cancelled) {
+        this.dispatcher = shared.dispatcher;
+        this.locks = shared.locks;
+        this.cancelled = cancelled;
+    }
+
+    /** Returns a view of this client whose calls for keys end when the signal comes. The blocking client needs this. */
+    public TrivetClient cancelledBy(Future<Void> signal) {
+        return new ClusterClient(this, signal.map(Problem.local("cancelled", "The call was cancelled.")));
+    }
+
+    private <T> Future<T> call(String name, NodeRequest<T> request, Duration timeout) {
+        request.abortedBy = cancelled;
+        return dispatcher.call(name, request, timeout);
+    }
+
+    @Override
+    public Future<Optional<KeyValue>> get(String key, ReadOptions options) {
+        return call("get", KeyRequests.get(key, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Optional<KeyValue>> waitForKey(String key, Duration wait) {
+        return call("wait", KeyRequests.longPoll(key, null, wait), null);
+    }
+
+    @Override
+    public Future<Optional<KeyValue>> waitForChange(KeyValue known, Duration wait) {
+        return call("wait", KeyRequests.longPoll(known.key(), known, wait), null);
+    }
+
+    @Override
+    public Future<WriteResult> put(String key, String value, WriteOptions options) {
+        return call("put", KeyRequests.put(key, Buffer.buffer(value), "text/plain", options), options.getTimeout());
+    }
+
+    @Override
+    public Future<WriteResult> put(String key, Buffer value, WriteOptions options) {
+        return call("put", KeyRequests.put(key, value.copy(), null, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Boolean> delete(String key, WriteOptions options) {
+        return call("delete", KeyRequests.delete(key, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Long> increment(String key, long delta, WriteOptions options) {
+        return call("increment", KeyRequests.increment(key, delta, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<WriteResult> touch(String key, Duration ttl, WriteOptions options) {
+        return call("touch", KeyRequests.touch(key, ttl, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<KeyPage> list(String prefix, ListOptions options) {
+        return call("list", KeyRequests.list(prefix, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Long> count(String prefix) {
+        return new PagedRequest(dispatcher, cancelled, "count", HttpMethod.GET, "/v1/count", prefix).sum("count");
+    }
+
+    @Override
+    public Future<Long> deletePrefix(String prefix) {
+        OptionsCheck.require(!prefix.isEmpty(), "prefix", "must not be empty");
+        return new PagedRequest(dispatcher, cancelled, "delete-prefix", HttpMethod.DELETE, "/v1/kv", prefix)
+                .sum("deleted");
+    }
+
+    @Override
+    public Future<KeyWatch> watch(String prefix, WatchOptions options) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : new WatchStream(dispatcher, prefix, options).start();
+    }
+
+    @Override
+    public Future<KeyView> view(String prefix, ViewOptions options) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : new LiveView(dispatcher, prefix, options).start();
+    }
+
+    @Override
+    public Batch batch() {
+        return new BatchBuilder(dispatcher, cancelled);
+    }
+
+    @Override
+    public TrivetLock lock(String name, LockOptions options) {
+        return new QueuedLock(locks, LockSpec.of(name, 1, options));
+    }
+
+    @Override
+    public TrivetLock semaphore(String name, int permits, LockOptions options) {
+        return new QueuedLock(locks, LockSpec.of(name, permits, options));
+    }
+
+    @Override
+    public LeaderElection election(String name, LockOptions options) {
+        return new LockElection(locks, LockSpec.of(name, 1, options));
+    }
+
+    @Override
+    public Future<List<LockStatus>> listLocks(String prefix) {
+        LockSpec.checkPrefix(prefix);
+        List<LockStatus> all = new ArrayList<>();
+        return new PagedRequest(dispatcher, cancelled, "list-locks", HttpMethod.GET, "/v1/locks", prefix)
+                .forEach(page -> all.addAll(LockRequests.each(page, "locks", LockRequests::statusOf)))
+                .map(all);
+    }
+
+    @Override
+    public TrivetAdmin admin() {
+        return new AdminRequests(dispatcher);
+    }
+
+    @Override
+    public Future<Void> close() {
+        return locks.releaseAllAndClose();
+    }
+}

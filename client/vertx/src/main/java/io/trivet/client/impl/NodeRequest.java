@@ -1,0 +1,101 @@
+package io.trivet.client.impl;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Describes what a call sends, and how to read its result. Every attempt of the call sends the same request. */
+final class NodeRequest<T> {
+    /** Says how long a healthy node may take. */
+    enum Kind {
+        /** A small operation on one key, which normally takes milliseconds. */
+        QUICK,
+        /** A large value, list, batch or admin command, which may need most of the timeout. */
+        SLOW,
+        /** A question about the cluster that is cheap to repeat. It has no timeout parameter. */
+        STATUS
+    }
+
+    final HttpMethod method;
+    final String uri;
+    final Kind kind;
+
+    /** Decodes a successful response, and throws if the response is malformed. */
+    final Function<NodeResponse, T> decoder;
+
+    final Map<String, String> headers = new HashMap<>();
+    Buffer body;
+
+    /** The key whose leader should get the request, or null for any node. */
+    String key;
+
+    /** The only address that may get the request, or null. */
+    String address;
+
+    /** Whether an absent key is a result and not a failure. */
+    boolean allowsAbsentKey;
+
+    /** The duration of a long poll, or 0. */
+    long waitMillis;
+
+    /** Whether the request may use the client's reserve, so that the client's own load cannot hold it up. */
+    boolean urgent;
+
+    /** The longest pause between two attempts. */
+    long maxBackoffMillis = ResponseTimes.MAX_BACKOFF_MILLIS;
+
+    WriteCertainty certainty = WriteCertainty.ofRead();
+
+    /** The problem that ended the call, or null. */
+    Problem failure;
+
+    /** The time at which the attempt was sent that gave the result. */
+    long sentAt;
+
+    /** Its result ends the call and closes the call's connections. Null if nobody can abort the call. */
+    Future<Problem> abortedBy;
+
+    NodeRequest(HttpMethod method, RequestUri uri, Kind kind, Function<NodeResponse, T> decoder) {
+        this.method = method;
+        this.uri = uri.toString();
+        this.kind = kind;
+        this.decoder = decoder;
+    }
+
+    /** Adds a header unless the option's value is null. */
+    void header(String name, String option, String value) {
+        if (value != null) {
+            headers.put(name, OptionsCheck.headerValue(option, value));
+        }
+    }
+
+    boolean isResult(NodeResponse response) {
+        if (key != null && response.replica() == null) {
+            return false;
+        }
+        return response.status() / 100 == 2
+                || response.status() == 304 && waitMillis > 0
+                || allowsAbsentKey && response.isKeyAbsent();
+    }
+
+    long bytes() {
+        return (long) uri.length() + (body == null ? 0 : body.length());
+    }
+
+    RequestOptions head(long timeoutMillis, long waitLeftMillis) {
+        RequestUri target = new RequestUri(uri);
+        if (kind != Kind.STATUS) {
+            target.with("timeout", timeoutMillis + "ms");
+        }
+        if (waitMillis > 0) {
+            target.with("wait", waitLeftMillis + "ms");
+        }
+        RequestOptions head = new RequestOptions().setMethod(method).setURI(target.toString());
+        headers.forEach(head::putHeader);
+        return head;
+    }
+}

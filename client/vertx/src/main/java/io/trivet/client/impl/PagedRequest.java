@@ -1,0 +1,46 @@
+package io.trivet.client.impl;
+
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Repeats a request with the {@code next} of each response as {@code after}, until a response has no {@code next}. */
+record PagedRequest(
+        CallDispatcher dispatcher,
+        Future<Problem> abortedBy,
+        String name,
+        HttpMethod method,
+        String path,
+        String prefix) {
+    PagedRequest {
+        Objects.requireNonNull(prefix, "prefix");
+    }
+
+    /** Adds up a field of all responses. */
+    Future<Long> sum(String field) {
+        AtomicLong sum = new AtomicLong();
+        return forEach(page -> sum.addAndGet(page.getLong(field))).map(done -> sum.get());
+    }
+
+    Future<Void> forEach(Consumer<JsonObject> onPage) {
+        return from(
+                null, method.equals(HttpMethod.GET) ? WriteCertainty.ofRead() : WriteCertainty.ofRepeatable(), onPage);
+    }
+
+    private Future<Void> from(String after, WriteCertainty certainty, Consumer<JsonObject> onPage) {
+        RequestUri uri = new RequestUri(path).with("prefix", prefix).with("after", after);
+        NodeRequest<JsonObject> request = new NodeRequest<>(method, uri, NodeRequest.Kind.SLOW, NodeResponse::json);
+        request.certainty = certainty;
+        request.abortedBy = abortedBy;
+        return dispatcher.call(name, request, null).compose(page -> {
+            onPage.accept(page);
+            // After one page of a deletion, a failure cannot mean that nothing was changed.
+            certainty.addDoubt();
+            String next = page.getString("next");
+            return next == null ? Future.succeededFuture() : from(next, certainty, onPage);
+        });
+    }
+}

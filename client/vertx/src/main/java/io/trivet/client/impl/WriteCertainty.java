@@ -1,0 +1,81 @@
+package io.trivet.client.impl;
+
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.TrivetException;
+import java.util.UUID;
+
+/**
+ * Holds the idempotency key of an operation, and knows whether any attempt may have been applied. Once an attempt is in
+ * doubt, the key must stay the same, and only the leader's answer makes the outcome known.
+ */
+final class WriteCertainty {
+    private final boolean write;
+    private final boolean keyed;
+    private UUID key;
+    private long leadMillis;
+    private boolean inDoubt;
+
+    private WriteCertainty(boolean write, boolean keyed, UUID key) {
+        this.write = write;
+        this.keyed = keyed;
+        this.key = key;
+        this.inDoubt = key != null;
+    }
+
+    static WriteCertainty ofRead() {
+        return new WriteCertainty(false, false, null);
+    }
+
+    /** For a request that is safe to repeat without the header {@code Idempotency-Key}. */
+    static WriteCertainty ofRepeatable() {
+        return new WriteCertainty(true, false, null);
+    }
+
+    /** A key from the caller may have been sent before, so such a write starts in doubt. */
+    static WriteCertainty ofWrite(UUID callersKey) {
+        return new WriteCertainty(true, true, callersKey);
+    }
+
+    /** Returns the idempotency key, or null if the operation needs none. */
+    String key(IdempotencyKeys keys) {
+        if (keyed && key == null) {
+            key = keys.next(leadMillis);
+        }
+        return keyed ? key.toString() : null;
+    }
+
+    void addDoubt() {
+        inDoubt = write;
+    }
+
+    boolean isInDoubt() {
+        return inDoubt;
+    }
+
+    /**
+     * Discards the key if that is safe, and returns whether it did. No attempt may be in progress.
+     *
+     * @param nextLeadMillis how far the next key must be ahead of the cluster's time
+     */
+    boolean renewKey(long nextLeadMillis) {
+        if (!inDoubt) {
+            key = null;
+            leadMillis = nextLeadMillis;
+        }
+        return !inDoubt;
+    }
+
+    TrivetException toFailure(Problem problem) {
+        if (!inDoubt || problem.isLeaderDecision()) {
+            return problem.toNotDone();
+        }
+        String advice = keyed
+                ? "the write may have been applied, or may still be. Read the key to check."
+                : "the command may have taken effect. You can safely repeat it.";
+        return new OutcomeUnknownException(
+                problem.type(),
+                "Outcome unknown: " + advice + " The retries ended with: " + problem.detail(),
+                problem.fields().getMap(),
+                key);
+    }
+}

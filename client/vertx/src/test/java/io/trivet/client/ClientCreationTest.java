@@ -1,0 +1,124 @@
+package io.trivet.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.api.NotDoneException;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.spi.metrics.ClientMetrics;
+import io.vertx.core.spi.metrics.VertxMetrics;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClientCreationTest extends ScriptedClientFixture {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        addresses      | []
+        addresses      | ["localhost:8000"]
+        addresses      | ["http://user:secret@a"]
+        addresses      | ["https://a", "http://b"]
+        addresses      | 3
+        timeout        | 0
+        timeOut        | 1000
+        token          | "secret\\n"
+        maxConnections | 0
+        caPath         | "missing.crt"
+        caPath         | "pom.xml"
+        certPath       | "tls.crt"
+        """)
+    void namesTheWrongOption(String option, String value) {
+        JsonObject json = options.addAddress("https://a").toJson().put(option, Json.decodeValue(value));
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> TrivetClient.create(vertx, new TrivetClientOptions(json)))
+                .getMessage();
+        assertTrue(message.contains("'" + option + "'") && !message.contains("secret"), message);
+    }
+
+    @Test
+    void copiesOptions() {
+        options.addAddress("https://a")
+                .setLoadBalancer(true)
+                .setToken("t")
+                .setCaPath("a")
+                .setCertPath("b")
+                .setKeyPath("c")
+                .setMaxConnections(1)
+                .setMaxPendingCalls(2)
+                .setMaxPendingBytes(3)
+                .setMaxResponseBytes(4)
+                .setMetricsName("m");
+        assertEquals(options.toJson(), new TrivetClientOptions(new TrivetClientOptions(options.toJson())).toJson());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EVENT_LOOP", "WORKER"})
+    void answersOnTheCallersContextAndClosesWithItsVerticle(ThreadingModel model) {
+        ScriptedNode node = node(ScriptedNode.sum(1, "w1"));
+        TrivetClient shared = clientOf(node);
+        AtomicReference<TrivetClient> own = new AtomicReference<>();
+        String id = vertx.deployVerticle(
+                        context -> {
+                            own.set(clientOf(node));
+                            return Future.all(Stream.of(shared, own.get())
+                                    .map(client -> client.increment("a", 1)
+                                            .expecting(sum -> Vertx.currentContext() == context))
+                                    .toList());
+                        },
+                        new DeploymentOptions().setThreadingModel(model))
+                .await();
+        vertx.undeploy(id).await();
+        assertEquals(
+                "closed",
+                assertThrows(NotDoneException.class, own.get().get("a")::await).type());
+        assertEquals(1, shared.increment("a", 1).await());
+    }
+
+    @Test
+    void reportsCallsToVertxMetrics() {
+        List<String> events = new CopyOnWriteArrayList<>();
+        VertxMetrics metrics = new VertxMetrics() {
+            @Override
+            public ClientMetrics<?, ?, ?> createClientMetrics(SocketAddress address, String type, String name) {
+                return new ClientMetrics<>() {
+                    @Override
+                    public void requestBegin(Object metric, String operation, Object request) {
+                        events.add(type + " " + operation);
+                    }
+
+                    @Override
+                    public void responseEnd(Object metric) {
+                        events.add("done");
+                    }
+
+                    @Override
+                    public void requestReset(Object metric) {
+                        events.add("failed");
+                    }
+                };
+            }
+        };
+        ScriptedNode node = node(ScriptedNode.sum(1, "w1"), ScriptedNode.problem(401, "unauthenticated"));
+        Vertx measured = Vertx.builder().withMetrics(ignored -> metrics).build();
+        try {
+            TrivetClient client = TrivetClient.create(measured, options.addAddress(node.url()));
+            client.increment("a", 1).await();
+            assertThrows(NotDoneException.class, client.get("a")::await);
+            assertEquals(List.of("trivet increment", "done", "trivet get", "failed"), events);
+        } finally {
+            measured.close().await();
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package io.trivet.blocking;
+
+import static io.trivet.fixture.Waits.awaitInCluster;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.api.ConditionFailedException;
+import io.trivet.api.KeyValue;
+import io.trivet.api.LimitExceededException;
+import io.trivet.api.ListOptions;
+import io.trivet.api.LockOptions;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.TrivetException;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import io.trivet.junit5.TrivetCluster;
+import io.trivet.junit5.TrivetExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(TrivetExtension.class)
+@Timeout(120)
+class BlockingClientIT {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final LockOptions LONG = new LockOptions().setLease(Duration.ofHours(1));
+
+    private final Trivet trivet;
+
+    record Order(String customer, Instant placedAt) {}
+
+    BlockingClientIT(TrivetCluster cluster) {
+        trivet = Trivet.builder(cluster.url("w1")).timeout(MINUTE).build();
+    }
+
+    @AfterEach
+    void close() {
+        trivet.close();
+    }
+
+    @Test
+    void storesListsAndDeletesTypedValues() {
+        Order order = new Order("Zoë", Instant.EPOCH);
+        List.of("a/1", "a/2", "a/3").forEach(key -> trivet.putJson(key, order));
+
+        assertEquals(
+                Optional.of(order), trivet.async().getJson("a/1", Order.class).join());
+        assertEquals("application/json", trivet.get("a/1").orElseThrow().contentType());
+        List<Order> listed = new ArrayList<>();
+        trivet.list("a/", new ListOptions().setLimit(2))
+                .forEach(entry -> listed.add(trivet.parseJson(entry, Order.class)));
+        assertEquals(List.of(order, order, order), listed);
+        assertThrows(IllegalArgumentException.class, () -> trivet.getJson("a/1", Long.class));
+        assertEquals(3, trivet.count("a/"));
+        assertEquals(3, trivet.deletePrefix("a/"));
+    }
+
+    @Test
+    void aBatchIncrementsAndTouches() {
+        WriteOptions limit = new WriteOptions().setMax(2).setTtl(MINUTE);
+        BlockingBatch batch = trivet.batch();
+        CompletableFuture<Long> sum = batch.increment("rate", 2, limit);
+        batch.increment("rate", 1, limit);
+        CompletableFuture<WriteResult> touched = batch.touch("rate", MINUTE, new WriteOptions());
+        batch.touch("absent", MINUTE, new WriteOptions());
+        Map<Integer, TrivetException> failures = batch.execute();
+
+        assertEquals(2, sum.getNow(0L));
+        assertEquals(2, touched.join().version());
+        assertTrue(((LimitExceededException) failures.get(1)).retryAfter().isPresent());
+        assertEquals("no-such-key", failures.get(3).type());
+    }
+
+    @Test
+    void anExceptionNamesTheKeyAndTheCaller() {
+        WriteOptions never = new WriteOptions().setIfMatch("*");
+        Throwable blocking = assertThrows(ConditionFailedException.class, () -> trivet.put("plum", "ripe", never));
+        Throwable async = assertThrows(CompletionException.class, trivet.async().put("plum", "ripe", never)::join)
+                .getCause();
+
+        for (Throwable failure : List.of(blocking, async)) {
+            assertTrue(failure.getMessage().contains("'plum'"), failure.getMessage());
+            assertTrue(Arrays.toString(failure.getStackTrace()).contains("anExceptionNamesTheKeyAndTheCaller"));
+        }
+    }
+
+    @Test
+    void blockedListenersDelayNoOtherCall() throws InterruptedException {
+        CountDownLatch allBlocked = new CountDownLatch(4);
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        Runnable block = () -> {
+            trivet.get("a");
+            allBlocked.countDown();
+            end.join();
+        };
+        trivet.watch("a", event -> block.run());
+        trivet.view("a").onChange((key, state) -> block.run());
+        trivet.lock("job").observe(owner -> block.run());
+        Lease holder = trivet.lock("job", LONG).acquire();
+        trivet.lock("job", LONG).acquireAsync(MINUTE).thenRun(block);
+        trivet.put("a", "1");
+        holder.close();
+
+        allBlocked.await();
+        assertEquals(2, trivet.increment("a", 1));
+        end.complete(null);
+    }
+
+    @Test
+    void aSlowListenerOfAViewEndsWithTheNewestState() {
+        CompletableFuture<Void> goOn = new CompletableFuture<>();
+        List<String> seen = new CopyOnWriteArrayList<>();
+        BlockingView view = trivet.view("a").onChange((key, state) -> {
+            goOn.join();
+            seen.add(state.orElseThrow().text());
+        });
+        for (String value : List.of("1", "2", "3", "4")) {
+            trivet.put("a", value);
+            awaitInCluster(() -> view.get("a").map(KeyValue::text).equals(Optional.of(value)));
+        }
+        goOn.complete(null);
+
+        awaitInCluster(() -> seen.contains("4"));
+        assertTrue(seen.size() <= 3, seen::toString);
+    }
+
+    @Test
+    void anInterruptEndsACallWithItsOutcome(TrivetCluster cluster) {
+        trivet.get("a");
+        cluster.pause("w1");
+        Thread.currentThread().interrupt();
+
+        assertEquals(
+                "cancelled",
+                assertThrows(NotDoneException.class, () -> trivet.get("a")).type());
+        assertEquals(
+                "cancelled",
+                assertThrows(TrivetException.class, () -> trivet.put("a", "1")).type());
+        assertTrue(Thread.interrupted());
+    }
+
+    @Test
+    void aCancelledRequestNeitherWaitsNorHolds() {
+        BlockingLock lock = trivet.lock("job", LONG);
+        // The release races with the interrupt, so that some grants come at the last moment.
+        for (int round = 0; round < 30; round++) {
+            Lease holder = lock.acquire(MINUTE);
+            Thread waiter = new Thread(() -> acquireAndRelease(lock));
+            waiter.start();
+            CompletableFuture<Lease> future = lock.acquireAsync(MINUTE);
+            awaitInCluster(() -> lock.status().waiters().size() == 2);
+            holder.releaseAsync();
+            IntStream.range(0, round % 5).forEach(delay -> trivet.get("other"));
+            waiter.interrupt();
+            if (!future.cancel(true)) {
+                future.join().close();
+            }
+        }
+        lock.acquire(MINUTE).close();
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void virtualThreadsShareALock() throws Exception {
+        ExecutorService threads = (ExecutorService)
+                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+        Callable<Object> addOne = () -> {
+            try (Lease lease = trivet.lock("job", LONG).acquire(MINUTE)) {
+                long count = trivet.getJson("count", Long.class).orElse(0L);
+                trivet.putJson("count", count + 1);
+                return lease.fencingNumber();
+            }
+        };
+
+        threads.invokeAll(Collections.nCopies(200, addOne));
+
+        assertEquals(Optional.of(200L), trivet.getJson("count", Long.class));
+    }
+
+    private static void acquireAndRelease(BlockingLock lock) {
+        try {
+            lock.acquire().close();
+        } catch (NotDoneException cancelled) {
+            assertEquals("cancelled", cancelled.type());
+        }
+    }
+
+    @Test
+    void aLeaseCanBeClosedAfterItsClient() {
+        Lease lease = trivet.lock("job", LONG).acquire(MINUTE);
+        trivet.close();
+
+        assertFalse(lease.isHeld());
+        lease.close();
+    }
+
+    @Test
+    void aLostLeaseIsReported() {
+        CompletableFuture<String> loss = new CompletableFuture<>();
+        try (Lease lease = trivet.lock("job", new LockOptions().setLease(Duration.ofSeconds(4)))
+                .acquire()) {
+            lease.onLost(loss::complete);
+            trivet.delete("locks/job");
+            assertTrue(loss.join().contains("'job' is lost"));
+            assertFalse(lease.isHeld());
+        }
+    }
+}
