@@ -1,0 +1,92 @@
+package io.trivet.spring;
+
+import io.trivet.api.TrivetException;
+import io.trivet.blocking.Trivet;
+import java.util.List;
+import org.apache.commons.logging.Log;
+import org.springframework.boot.context.config.ConfigData;
+import org.springframework.boot.context.config.ConfigDataLoader;
+import org.springframework.boot.context.config.ConfigDataLoaderContext;
+import org.springframework.boot.context.config.ConfigDataLocation;
+import org.springframework.boot.context.config.ConfigDataLocationResolver;
+import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
+import org.springframework.boot.context.config.ConfigDataResource;
+import org.springframework.boot.logging.DeferredLogFactory;
+
+/**
+ * Loads {@code spring.config.import=trivet:config/shop/} at the start. {@link ConfigRefresher} then keeps it current.
+ */
+final class ConfigImport
+        implements ConfigDataLocationResolver<ConfigImport.PrefixResource>,
+                ConfigDataLoader<ConfigImport.PrefixResource> {
+    static final String SCHEME = "trivet:";
+
+    private final Log log;
+
+    /** Spring passes a log that waits until logging is configured. */
+    ConfigImport(DeferredLogFactory logs) {
+        this.log = logs.getLog(ConfigImport.class);
+    }
+
+    @Override
+    public boolean isResolvable(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
+        return location.hasPrefix(SCHEME);
+    }
+
+    @Override
+    public List<PrefixResource> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
+        String prefix = location.getNonPrefixedValue(SCHEME);
+        if (!prefix.endsWith("/")) {
+            throw new IllegalArgumentException(
+                    "The import '" + location + "' must end with a slash, as in trivet:config/shop/.");
+        }
+        return List.of(new PrefixResource(
+                prefix, location.isOptional(), context.getBinder().bindOrCreate("trivet", TrivetProperties.class)));
+    }
+
+    /** Uses a client of its own, because the application's beans do not exist yet. */
+    @Override
+    public ConfigData load(ConfigDataLoaderContext context, PrefixResource resource) {
+        PrefixPropertySource source = new PrefixPropertySource(resource.prefix, List.of());
+        try (Trivet trivet = resource.properties.toBuilder().build()) {
+            source = new PrefixPropertySource(resource.prefix, trivet.list(resource.prefix));
+        } catch (TrivetException failure) {
+            String message =
+                    "Cannot import " + resource + " from " + resource.properties.url() + ". " + failure.getMessage();
+            if (!resource.optional) {
+                throw new IllegalStateException(
+                        message + " Check trivet.url, or import optional:" + resource + " instead.", failure);
+            }
+            log.warn(message + " The application gets these properties as soon as Trivet answers.");
+        }
+        return new ConfigData(List.of(source));
+    }
+
+    /** Spring imports equal resources only once. */
+    static final class PrefixResource extends ConfigDataResource {
+        private final String prefix;
+        private final boolean optional;
+        private final TrivetProperties properties;
+
+        PrefixResource(String prefix, boolean optional, TrivetProperties properties) {
+            this.prefix = prefix;
+            this.optional = optional;
+            this.properties = properties;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof PrefixResource that && prefix.equals(that.prefix);
+        }
+
+        @Override
+        public int hashCode() {
+            return prefix.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return SCHEME + prefix;
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.trivet.spring;
+
+import io.trivet.blocking.Trivet;
+import io.trivet.blocking.TrivetBuilder;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The settings of the starter. Variables such as {@code TRIVET_URL} work as they do for the command line.
+ *
+ * @param url the URLs of some nodes
+ * @param token the token of your user, or null
+ * @param timeout the limit for each call with its retries
+ * @param loadBalancer whether to use only the given URLs, as for a Kubernetes Service
+ * @param cacert a PEM file of the authorities to trust, or null
+ * @param cert the PEM file of the client certificate, or null
+ * @param key the PEM file of the client certificate's private key, or null
+ * @param shedlockPrefix the prefix of ShedLock's keys
+ */
+@ConfigurationProperties("trivet")
+public record TrivetProperties(
+        @DefaultValue("http://localhost:8000") List<String> url,
+        String token,
+        @DefaultValue("5s") Duration timeout,
+        boolean loadBalancer,
+        String cacert,
+        String cert,
+        String key,
+        @DefaultValue("shedlock/") String shedlockPrefix) {
+
+    /** Starts a client with these settings. Use it in a {@code Trivet} bean of your own, to set further options. */
+    public TrivetBuilder toBuilder() {
+        return Trivet.builder(url.toArray(new String[0]))
+                .token(token == null || token.isEmpty() ? null : token)
+                .timeout(timeout)
+                .loadBalancer(loadBalancer)
+                .caPath(cacert)
+                .clientCertificate(cert, key);
+    }
+
+    /** Leaves out the token. */
+    @Override
+    public String toString() {
+        return "TrivetProperties" + url;
+    }
+}
