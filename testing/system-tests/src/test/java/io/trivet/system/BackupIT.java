@@ -5,17 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
+import io.trivet.api.LockOptions;
+import io.trivet.api.WriteOptions;
 import io.trivet.backup.BackupSource;
 import io.trivet.backup.format.BackupEntry;
 import io.trivet.backup.storage.BackupLocation;
 import io.trivet.client.Batch;
-import io.trivet.client.KeyValue;
 import io.trivet.client.Lease;
-import io.trivet.client.ListOptions;
-import io.trivet.client.LockOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
-import io.trivet.client.WriteOptions;
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.system.backup.MinioServer;
@@ -99,7 +99,7 @@ class BackupIT {
             String to = "'s3://backups/a b+c/'";
             String backUp = "trivet backup --prefix large/ --keep 1 -o json --to " + to;
             String first = run(backUp).json().getString("file");
-            Buffer value = get("large/0").value();
+            byte[] value = get("large/0").value();
             ShellRun second = run(backUp).exits(0).says("Deleted " + first);
             assertTrue(second.json().getLong("file_bytes") > LARGE_VALUES << 20);
             assertFalse(minio.hasUnfinishedUploads());
@@ -109,7 +109,7 @@ class BackupIT {
                     run("trivet restore --prefix large/ -o json " + to).json();
             assertEquals(second.json(), restored.getJsonObject("backup"));
             assertEquals(List.of(1, LARGE_VALUES - 1), counts(restored, "created", "unchanged"));
-            assertEquals(value, get("large/0").value());
+            assertArrayEquals(value, get("large/0").value());
             run("AWS_SECRET_ACCESS_KEY=wrong " + backUp).exits(1).says("SignatureDoesNotMatch");
         }
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.client.ReadOptions;
+import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.fixture.TestRun;

@@ -1,7 +1,7 @@
 package io.trivet.system.check;
 
-import io.trivet.client.NotDoneException;
-import io.trivet.client.OutcomeUnknownException;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
 import io.vertx.core.AsyncResult;
 import java.time.Duration;
 import java.util.BitSet;

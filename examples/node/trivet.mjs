@@ -1,0 +1,93 @@
+// Calls Trivet with only the standard library of Node 18 or newer. Run it with: node trivet.mjs
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+
+const URLS = (process.env.TRIVET_URL ?? "http://127.0.0.1:8000").split(",");
+const AUTH = process.env.TRIVET_TOKEN ? { Authorization: `Bearer ${process.env.TRIVET_TOKEN}` } : {};
+
+export function uuid7() {
+  const millis = Date.now().toString(16).padStart(12, "0");
+  return `${millis.slice(0, 8)}-${millis.slice(8)}-7${randomUUID().slice(15)}`;
+}
+
+/** Returns the status and the body. Every attempt has the same idempotency key, so a write counts once. */
+export async function call(method, path, { body, key, wait = 0 } = {}) {
+  const headers = key ? { ...AUTH, "Idempotency-Key": key } : AUTH;
+  const deadline = Date.now() + (wait + 20) * 1000;
+  for (let attempt = 0; Date.now() < deadline; attempt++) {
+    try {
+      const signal = AbortSignal.timeout((wait + 2) * 1000);
+      const response = await fetch(URLS[attempt % URLS.length] + path, { method, body, headers, signal });
+      const text = await response.text();
+      if (response.status < 500) return { status: response.status, text };
+    } catch {
+      // The node is down or paused.
+    }
+    await sleep(100);
+  }
+  throw new Error(`The outcome of ${method} ${path} is unknown.`);
+}
+
+/** Yields each event's name and data, and resumes at another node. List the keys again after "reset". */
+export async function* watch(prefix) {
+  const headers = { ...AUTH };
+  const query = new URLSearchParams({ prefix, values: true, heartbeat: "1s" });
+  for (let attempt = 0; ; attempt++) {
+    const abort = new AbortController();
+    const silence = setTimeout(() => abort.abort(), 5000);
+    let response, event, rest = "";
+    try {
+      response = await fetch(`${URLS[attempt % URLS.length]}/v1/watch?${query}`, { headers, signal: abort.signal });
+      for await (const text of response.body.pipeThrough(new TextDecoderStream())) {
+        silence.refresh();
+        const lines = (rest + text).split("\n");
+        rest = lines.pop();
+        for (const line of lines) {
+          if (line.startsWith("event: ")) event = line.slice(7);
+          else if (line.startsWith("data: ")) yield [event, JSON.parse(line.slice(6))];
+          else if (line.startsWith("id: ")) headers["Last-Event-ID"] = line.slice(4);
+        }
+      }
+    } catch {
+      // The node is down or paused.
+    } finally {
+      clearTimeout(silence);
+    }
+    if (response?.status >= 400 && response.status < 500) throw new Error(rest);
+    await sleep(500);
+  }
+}
+
+/** Waits for the lock, renews it in the background, and releases it when the work has ended. */
+export async function withLock(name, seconds, work) {
+  const path = `/v1/locks/${encodeURIComponent(name)}`;
+  const leaseId = randomUUID();
+  let answer;
+  do { // The same id keeps our place in the queue.
+    answer = await call("POST", `${path}?lease=${seconds}s&wait=5s`, { key: leaseId, wait: 5 });
+  } while (answer.status === 409 && answer.text.includes("lock-timeout"));
+  if (answer.status !== 200) throw new Error(answer.text);
+  const renewals = setInterval(() => call("PUT", `${path}?lease_id=${leaseId}`).catch(console.error), seconds * 250);
+  try {
+    return await work(JSON.parse(answer.text));
+  } finally {
+    clearInterval(renewals);
+    await call("DELETE", `${path}?lease_id=${leaseId}`);
+  }
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
+  console.log("Visits:", (await call("POST", "/v1/kv/example/visits?increment=1", { key: uuid7() })).text);
+
+  for await (const [event, data] of watch("example/node/")) {
+    if (event === "ready") await call("PUT", "/v1/kv/example/node/greeting", { body: "hello", key: uuid7() });
+    if (event === "put") {
+      console.log("Changed:", data.key, data.value.text);
+      break;
+    }
+  }
+
+  // This process can freeze and lose the lock. So pass the number to the resource that you protect.
+  await withLock("example", 15, (lease) => console.log("Fencing number:", lease.fencing_number));
+}
