@@ -56,6 +56,7 @@ final class BenchmarkOptions {
             Run only these workloads:
             put, get, mix: single operations on random keys;
             hot: increments of one key;
+            lock: handovers of one lock, with the Java client and with jetcd;
             crud: gets, puts and deletes of 100,000 keys of mixed sizes;
             batch, list: write or list 100,000 keys, 1,000 in each request;
             start: puts just after a start and three minutes later;

@@ -58,6 +58,11 @@ public record BenchmarkPlan(List<Group> groups) {
         private List<Sweep> sweeps() {
             List<Sweep> sweeps =
                     new ArrayList<>(keyCounts.isEmpty() && valueSizes.isEmpty() ? preset.sweeps() : customSweeps());
+            sweeps.add(new Sweep(
+                    DataSet.DEFAULT,
+                    List.of(Workload.LOCK),
+                    List.of(4, 64),
+                    List.of(Subject.TRIVET_CLIENT, Subject.ETCD_GRPC)));
             sweeps.add(new Sweep(DataSet.CRUD, List.of(Workload.CRUD), List.of(64), Sweep.STORES));
             if (!connections.isEmpty()) {
                 sweeps.replaceAll(sweep -> sweep.withConnections(connections));

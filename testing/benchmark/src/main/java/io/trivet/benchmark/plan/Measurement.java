@@ -61,7 +61,8 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         WARM_PUT("start", "put after three minutes"),
         /** The load of the recovery benchmark. */
         HALVES("heal", "50 % get, 50 % put"),
-        HOT("hot", "increment of one key");
+        HOT("hot", "increment of one key"),
+        LOCK("lock", "handovers of one lock");
 
         /** The name that selects this workload in {@code --only}. */
         private final String group;

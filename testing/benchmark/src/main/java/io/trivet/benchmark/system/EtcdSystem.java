@@ -8,6 +8,7 @@ import io.trivet.benchmark.load.EtcdGrpcLoad;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.EtcdCounter;
 import io.trivet.benchmark.load.Load;
+import io.trivet.benchmark.load.LockLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
@@ -71,6 +72,12 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     public Load createLoad(Measurement measurement, int round) {
         if (measurement.workload().isBulk()) {
             return new BulkLoad(this, measurement, round, context.cancellation());
+        }
+        if (measurement.workload() == Workload.LOCK) {
+            return new LockLoad(
+                    number -> LockLoad.of(clients.get((round + number) % clients.size())),
+                    measurement.connections(),
+                    context.cancellation());
         }
         if (measurement.workload() == Workload.HOT) {
             return new HotKeyLoad(

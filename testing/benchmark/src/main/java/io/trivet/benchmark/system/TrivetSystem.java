@@ -7,6 +7,7 @@ import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
 import io.trivet.benchmark.load.JavaClientLoad;
 import io.trivet.benchmark.load.Load;
+import io.trivet.benchmark.load.LockLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Workload;
@@ -139,6 +140,9 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     public Load createLoad(Measurement measurement, int round) {
         if (measurement.workload().isBulk()) {
             return new BulkLoad(this, measurement, round, context.cancellation());
+        }
+        if (measurement.workload() == Workload.LOCK) {
+            return new LockLoad(number -> LockLoad.of(client()), measurement.connections(), context.cancellation());
         }
         if (measurement.subject() == Measurement.Subject.TRIVET_CLIENT
                 || measurement.subject() == Measurement.Subject.TRIVET_HTTP) {
