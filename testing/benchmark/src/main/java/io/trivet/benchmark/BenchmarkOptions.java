@@ -29,13 +29,13 @@ import picocli.CommandLine.ScopeType;
 
                 Without options, the benchmark measures the performance targets, which takes about an hour.
                 """, footer = """
-                %n--quick and --clients skip crud, batch, list, start and heal, unless --only names them.
+                %n--quick and --clients skip lock, crud, batch, list, start and heal, unless --only names them.
                 Requires Linux and the Debian packages wrk and etcd-server.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
 final class BenchmarkOptions {
     private static final List<String> SHORT_GROUPS = List.of("put", "get", "mix", "hot");
     private static final List<String> GROUPS = Stream.concat(
-                    SHORT_GROUPS.stream(), Stream.of("crud", "batch", "list", "start", "heal"))
+                    SHORT_GROUPS.stream(), Stream.of("lock", "crud", "batch", "list", "start", "heal"))
             .toList();
     private static final int DEFAULT_RECOVERY_KEYS = 135_000;
 
