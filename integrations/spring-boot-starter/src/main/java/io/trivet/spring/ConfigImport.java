@@ -50,6 +50,7 @@ final class ConfigImport
         PrefixPropertySource source = new PrefixPropertySource(resource.prefix, List.of());
         try (Trivet trivet = resource.properties.toBuilder().build()) {
             source = new PrefixPropertySource(resource.prefix, trivet.list(resource.prefix));
+            log.info("Imported " + source.getSource().size() + " properties from " + resource + ".");
         } catch (TrivetException failure) {
             String message =
                     "Cannot import " + resource + " from " + resource.properties.url() + ". " + failure.getMessage();
