@@ -68,7 +68,8 @@
             </goals>
             <configuration>
               <includeScope>compile</includeScope>
-              <excludeGroupIds>io.zonky,org.junit,org.opentest4j,org.apiguardian</excludeGroupIds>
+              <!-- From JDK 21 on, Vert.x also brings Jackson 3. Its files would replace those of Jackson 2. -->
+              <excludeGroupIds>io.zonky,org.junit,org.opentest4j,org.apiguardian,tools.jackson</excludeGroupIds>
               <outputDirectory>${project.build.outputDirectory}/io/trivet/junit5/server</outputDirectory>
               <!-- A new version of a library replaces the old file. -->
               <stripVersion>true</stripVersion>
