@@ -35,7 +35,7 @@ class BenchmarkOptionsTest {
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(10), options.duration());
         assertTrue(options.json().endsWith("testing/benchmark/target/bench.json"));
-        assertEquals(5, options.plan().groups().size());
+        assertEquals(6, options.plan().groups().size());
     }
 
     @Test
@@ -75,7 +75,9 @@ class BenchmarkOptionsTest {
 
     @Test
     void trivetOnlySkipsOtherSystems() {
-        assertEquals(Set.of(Subject.TRIVET), parse("--trivet-only").plan().subjects());
+        assertEquals(
+                Set.of(Subject.TRIVET, Subject.TRIVET_CLIENT),
+                parse("--trivet-only").plan().subjects());
     }
 
     @Test
