@@ -1,0 +1,31 @@
+package io.trivet.core.data;
+
+/**
+ * The end of a transaction: it is committed, or declined for a reason.
+ *
+ * @param index the position of the condition or operation that caused the decline, and otherwise 0
+ */
+public record Verdict(Kind kind, int index) {
+    public static final Verdict COMMITTED = new Verdict(Kind.COMMITTED, 0);
+
+    /** Databases store the ordinal. Only append to this list. */
+    public enum Kind {
+        COMMITTED,
+
+        /** The condition at the index does not hold. */
+        CONDITION_FAILED,
+
+        /** The increment at the index has found no decimal number, or would overflow. */
+        NOT_A_NUMBER,
+
+        /** The increment at the index would raise the value above its maximum. */
+        LIMIT_EXCEEDED,
+
+        /** The values of the gets are too large for one response. */
+        RESULT_TOO_LARGE
+    }
+
+    public boolean isCommitted() {
+        return kind == Kind.COMMITTED;
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs transactions at a gateway. See docs/internals/transactions.md. */
+package io.trivet.core.transaction;
