@@ -2,6 +2,7 @@ package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.StepClient;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.DatabaseLineage;
@@ -36,6 +37,7 @@ final class Lane {
     private final SecureRandom random = new SecureRandom();
     private Optional<Connection> connection = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
+    private StepClient steps = StepClient.NONE;
     private String problem = AWAITING_LINEAGE_CHECK;
     private int workerNumber = NOT_SERVING;
     private boolean connecting;
@@ -45,6 +47,11 @@ final class Lane {
         this.environment = environment;
         this.replicaClient = replicaClient;
         this.diskErrors = new DiskErrors(environment.storeContext().scheduler());
+    }
+
+    /** The client needs the lane's RPC endpoint, which needs the lane. Call this before {@link #serve}. */
+    void setStepClient(StepClient client) {
+        steps = client;
     }
 
     /** Starts serving under this worker number. The lane keeps reconnecting until it is paused or stopped. */
@@ -126,7 +133,8 @@ final class Lane {
                 environment.storeContext().scheduler(),
                 random::nextLong,
                 environment.tuning().consensus(),
-                environment.events());
+                environment.events(),
+                steps);
     }
 
     private boolean isCurrent(Connection candidate) {

@@ -120,6 +120,11 @@ final class LaneEvents implements ConsensusListener {
     }
 
     @Override
+    public void onIntentOverdue(int partition) {
+        counters.overdueIntents().increment();
+    }
+
+    @Override
     public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
         counters.rowsPurged().increment();
     }
@@ -144,9 +149,14 @@ final class LaneEvents implements ConsensusListener {
     }
 
     /** Written on the lane's event loop, read from any thread. */
-    record Counters(LongAdder failovers, LongAdder rowsCommitted, LongAdder rowsPurged, LongAdder rowConflicts) {
+    record Counters(
+            LongAdder failovers,
+            LongAdder rowsCommitted,
+            LongAdder rowsPurged,
+            LongAdder rowConflicts,
+            LongAdder overdueIntents) {
         Counters() {
-            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
         }
     }
 }

@@ -57,8 +57,7 @@ final class LaneGroup {
         return new LaneVerticle(
                 index,
                 membership,
-                gateway.metrics(),
-                laneScheduler -> gateway.listenOnLane(index, laneScheduler),
+                gateway,
                 laneScheduler -> new LaneEnvironment(
                         index,
                         settings.lanes(),

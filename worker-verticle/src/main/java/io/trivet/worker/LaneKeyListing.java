@@ -4,15 +4,11 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome;
-import io.trivet.core.consensus.protocol.OperationRequest;
-import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Precondition;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.transport.message.RpcRequest;
@@ -43,7 +39,6 @@ import java.util.stream.IntStream;
  */
 final class LaneKeyListing {
     private static final long READ_TIMEOUT_MILLIS = 5_000;
-    private static final int NO_GATEWAY = 0;
 
     /** Keeps the response small enough for an ordinary RPC message. A page may exceed this by one value. */
     private static final int MAX_BYTES = 512 << 10;
@@ -158,21 +153,15 @@ final class LaneKeyListing {
 
     private Future<Optional<ListedKey>> read(Map<Integer, Leader> leaders, Bytes key, RpcRequest.ListKeys request) {
         return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
-                .execute(readRequest(key))
+                .execute(key, new Operation.Action.Get(), scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
                 .compose(LaneKeyListing::rowOf)
                 .map(found -> found.flatMap(row -> ListedKey.of(key, row, request.includeValues())));
     }
 
-    private OperationRequest readRequest(Bytes key) {
-        Operation read = new Operation(
-                OperationId.NONE, key, new Operation.Action.Get(), Precondition.NONE, 0, NO_GATEWAY, OperationId.NONE);
-        return new OperationRequest(0, read, false, false, scheduler.nowMillis() + READ_TIMEOUT_MILLIS, 0);
-    }
-
-    private static Future<Optional<Row>> rowOf(OperationResponse response) {
-        return response.outcome() instanceof OperationOutcome.Found found
+    private static Future<Optional<Row>> rowOf(OperationOutcome outcome) {
+        return outcome instanceof OperationOutcome.Found found
                 ? Future.succeededFuture(found.row())
-                : Future.failedFuture("a key could not be read: " + response.outcome());
+                : Future.failedFuture("a key could not be read: " + outcome);
     }
 
     /** Reads this worker's own row, which may be stale or not chosen. */

@@ -7,8 +7,8 @@ import io.trivet.core.data.Ballot;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayLoop;
+import io.trivet.server.GatewayServer;
 import io.trivet.server.ServerMetrics;
-import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -29,8 +29,7 @@ final class LaneVerticle extends VerticleBase {
 
     private final int index;
     private final ClusterMembership membership;
-    private final Metrics metrics;
-    private final Function<Scheduler, Future<Optional<GatewayLoop>>> gatewayFactory;
+    private final GatewayServer gateway;
     private final Function<Scheduler, LaneEnvironment> environmentFactory;
     private final Consumer<LaneStatus> statusListener;
     private final Supplier<Future<Void>> beforeStop;
@@ -42,15 +41,13 @@ final class LaneVerticle extends VerticleBase {
     LaneVerticle(
             int index,
             ClusterMembership membership,
-            Metrics metrics,
-            Function<Scheduler, Future<Optional<GatewayLoop>>> gatewayFactory,
+            GatewayServer gateway,
             Function<Scheduler, LaneEnvironment> environmentFactory,
             Consumer<LaneStatus> statusListener,
             Supplier<Future<Void>> beforeStop) {
         this.index = index;
         this.membership = membership;
-        this.metrics = metrics;
-        this.gatewayFactory = gatewayFactory;
+        this.gateway = gateway;
         this.environmentFactory = environmentFactory;
         this.statusListener = statusListener;
         this.beforeStop = beforeStop;
@@ -72,10 +69,11 @@ final class LaneVerticle extends VerticleBase {
         RpcEndpoint endpoint = membership.openEndpoint(
                 EventBusAddresses.laneEndpoint(index), context, scheduler, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);
-        ServerMetrics.registerEndpoint(metrics, endpoint.name(), endpoint.metrics());
+        lane.setStepClient(gateway.openStepClient(scheduler, endpoint));
+        ServerMetrics.registerEndpoint(gateway.metrics(), endpoint.name(), endpoint.metrics());
         vertx.setPeriodic(REPORT_INTERVAL_MILLIS, tick -> statusListener.accept(status()));
         vertx.setPeriodic(PROBE_INTERVAL_MILLIS, tick -> lane.probe());
-        return gatewayFactory.apply(scheduler).onSuccess(listening -> clients = listening);
+        return gateway.listenOnLane(index, scheduler).onSuccess(listening -> clients = listening);
     }
 
     /** {@code beforeStop} completes on another event loop. Pending requests must be answered on the lane's loop. */

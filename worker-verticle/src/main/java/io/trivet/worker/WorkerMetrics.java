@@ -58,8 +58,14 @@ final class WorkerMetrics {
                 label);
         metrics.functionCounter(
                 "rows.committed",
-                "Rows that this worker, as leader, has stored on a majority of the replicas",
+                "Rows that this worker, as leader, has stored on a majority of the replicas, without intents",
                 counters.rowsCommitted(),
+                LongAdder::sum,
+                label);
+        metrics.functionCounter(
+                "intents.overdue",
+                "Times that a transaction blocked a key for too long, because its gateway was slow or had died",
+                counters.overdueIntents(),
                 LongAdder::sum,
                 label);
         metrics.functionCounter(

@@ -73,7 +73,7 @@ public final class GatewayLoop {
     GatewayLoop(Vertx vertx, Node node, Scheduler scheduler, RpcEndpoint endpoint) {
         WatchSettings watch = node.settings.watch();
         this.node = node;
-        this.gateway = createGateway(scheduler, endpoint);
+        this.gateway = createGateway(node, scheduler, endpoint);
         this.watchHub = new WatchHub(
                 new RpcLeaderClient(endpoint, node.cluster, node.membership.directory()),
                 scheduler,
@@ -88,7 +88,7 @@ public final class GatewayLoop {
                 node.http);
     }
 
-    private Gateway createGateway(Scheduler scheduler, RpcEndpoint endpoint) {
+    static Gateway createGateway(Node node, Scheduler scheduler, RpcEndpoint endpoint) {
         // Idempotency keys must be unique but not secret, because clients may choose their own. So a fast generator is
         // enough.
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
@@ -125,6 +125,10 @@ public final class GatewayLoop {
      * @param loop runs a task on this loop
      */
     void followCluster(Executor loop) {
+        followCluster(node, gateway, loop);
+    }
+
+    static void followCluster(Node node, Gateway gateway, Executor loop) {
         node.membership.maps().onNewer(map -> loop.execute(() -> gateway.updateMap(map)));
         node.membership.onHeartbeat((sender, heartbeat) -> heartbeat
                 .node()

@@ -1,6 +1,8 @@
 package io.trivet.server;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.StepClient;
+import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.doctor.Doctor;
 import io.trivet.http.HttpResources;
@@ -216,6 +218,18 @@ public final class GatewayServer {
         shared.loops().add(loop);
         runOnMainLoop(() -> loop.followCluster(task -> context.runOnContext(turn -> task.run())));
         return listen(loop).map(Optional.of(loop));
+    }
+
+    /**
+     * Creates the gateway through which a lane's leaders resolve intents. It is apart from the clients' gateway, so
+     * that their load cannot shut it out. Call this on the lane's event loop.
+     */
+    public StepClient openStepClient(Scheduler scheduler, RpcEndpoint laneEndpoint) {
+        Context context = vertx.getOrCreateContext();
+        Gateway gateway = GatewayLoop.createGateway(shared, scheduler, laneEndpoint);
+        runOnMainLoop(
+                () -> GatewayLoop.followCluster(shared, gateway, task -> context.runOnContext(turn -> task.run())));
+        return gateway::sendStep;
     }
 
     private void startWarmUp() {

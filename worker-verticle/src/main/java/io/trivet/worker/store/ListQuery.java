@@ -68,7 +68,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
                         from rows r
                         where r.partition = i.partition and r.fill = coalesce(p.fill, 0)
                           and r.key >= $4 and r.key < $5
-                          and r.value is not null and (r.due_at is null or r.due_at > $7)
+                          and r.value is not null and (r.due_at is null or r.due_at not between 1 and $7)
                         order by r.key limit $10
                       ) r
                     order by r.key limit $6

@@ -89,7 +89,7 @@ final class RowLog {
 
     /** A leader may send a tombstone just before its purge, which would then have to wait for a checkpoint. */
     private static boolean mayBeLogged(Row row) {
-        return !row.isTombstone() && row.state().content().length() <= MAX_VALUE_BYTES;
+        return !row.isTombstone() && row.state().variableBytes() <= MAX_VALUE_BYTES;
     }
 
     private Map<Bytes, HotKey> keysOf(int partition) {

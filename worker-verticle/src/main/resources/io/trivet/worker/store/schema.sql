@@ -47,7 +47,7 @@ create table partitions (
 
 -- One row for each key; a null value is a tombstone. state has the whole row except its value; see RowColumns.java. The
 -- other columns repeat the fields that SQL needs. due_at is a value's expiry, or the time of a tombstone's last change.
--- Unless due_at changes, an update touches no index while its page has room.
+-- It is 0 while the row has an intent. Unless due_at changes, an update touches no index while its page has room.
 create table rows (
   partition int not null,
   fill int not null,
@@ -162,7 +162,7 @@ select
   octet_length(r.value) as bytes,
   r.version,
   stamp(r.ballot, r.step) as stamp,
-  case when r.value is not null then moment(r.due_at) end as expires_at,
+  case when r.value is not null then moment(nullif(r.due_at, 0)) end as expires_at,
   r.key as key_bytes,
   r.value as value_bytes
 from rows r left join partitions p using (partition)

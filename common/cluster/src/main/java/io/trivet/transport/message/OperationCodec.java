@@ -8,13 +8,17 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.StepOutcome;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action.OnLock;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.RowCodec;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.WriteReply;
 import java.util.List;
 
@@ -34,6 +38,7 @@ public final class OperationCodec {
     private static final int RENEW = 6;
     private static final int RELEASE = 7;
     private static final int ABANDON = 8;
+    private static final int STEP = 9;
 
     // Preconditions
     private static final int MIN_ETAG_BYTES = 9;
@@ -51,6 +56,7 @@ public final class OperationCodec {
     private static final int REJECTED = 2;
     private static final int UNKNOWN = 3;
     private static final int TOO_LARGE = 4;
+    private static final int STEPPED = 5;
 
     /** The index is the code on the wire. */
     private static final List<Reason> REASONS = List.of(
@@ -59,7 +65,8 @@ public final class OperationCodec {
             Reason.OVERLOADED,
             Reason.DEADLINE_EXCEEDED,
             Reason.ID_TOO_OLD,
-            Reason.ID_FROM_THE_FUTURE);
+            Reason.ID_FROM_THE_FUTURE,
+            Reason.BLOCKED);
 
     private OperationCodec() {}
 
@@ -95,17 +102,20 @@ public final class OperationCodec {
     }
 
     private static Operation readOperation(ByteReader in) {
+        OperationId id = in.readOperationId();
+        Bytes key = in.readBytes();
+        int type = in.readByte();
         return new Operation(
-                in.readOperationId(),
-                in.readBytes(),
-                readAction(in),
+                id,
+                key,
+                type == STEP ? StepCodec.readStep(in, key) : readSingleAction(in, type),
                 readPrecondition(in),
                 in.readFixedInt(),
                 in.readFixedInt(),
                 in.readOperationId());
     }
 
-    private static void writeAction(ByteWriter out, Operation.Action action) {
+    static void writeAction(ByteWriter out, Operation.Action action) {
         if (action instanceof Operation.Action.Get get) {
             out.writeByte(GET);
             out.writeVarint(get.maxBytes());
@@ -128,6 +138,9 @@ public final class OperationCodec {
         } else if (action instanceof Operation.Action.Touch touch) {
             out.writeByte(TOUCH);
             out.writeVarint(touch.ttlMillis());
+        } else if (action instanceof TransactionStep step) {
+            out.writeByte(STEP);
+            StepCodec.writeStep(out, step);
         } else {
             writeLockAction(out, (OnLock) action);
         }
@@ -151,8 +164,8 @@ public final class OperationCodec {
         }
     }
 
-    private static Operation.Action readAction(ByteReader in) {
-        return switch (in.readByte()) {
+    static Operation.Action readSingleAction(ByteReader in, int type) {
+        return switch (type) {
             case GET -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE));
             case PUT ->
                 new Operation.Action.Put(
@@ -180,7 +193,7 @@ public final class OperationCodec {
     // ---------------------------------------------------------------- preconditions
 
     /** The first byte has two bits for If-Match, two for If-None-Match, and one for the version. */
-    private static void writePrecondition(ByteWriter out, Precondition condition) {
+    static void writePrecondition(ByteWriter out, Precondition condition) {
         boolean version = condition.version() != Precondition.ANY_VERSION;
         out.writeByte(matchType(condition.ifMatch())
                 | matchType(condition.ifNoneMatch()) << IF_NONE_MATCH_SHIFT
@@ -192,7 +205,7 @@ public final class OperationCodec {
         }
     }
 
-    private static Precondition readPrecondition(ByteReader in) {
+    static Precondition readPrecondition(ByteReader in) {
         int flags = in.readByte(HAS_VERSION | MATCH_MASK << IF_NONE_MATCH_SHIFT | MATCH_MASK);
         if (flags == 0) {
             return Precondition.NONE;
@@ -255,6 +268,9 @@ public final class OperationCodec {
         } else if (outcome instanceof OperationOutcome.TooLarge large) {
             out.writeByte(TOO_LARGE);
             out.writeVarint(large.size());
+        } else if (outcome instanceof StepOutcome step) {
+            out.writeByte(STEPPED);
+            StepCodec.writeOutcome(out, step);
         }
     }
 
@@ -269,11 +285,12 @@ public final class OperationCodec {
                         in.readOperationId());
             case UNKNOWN -> new OperationOutcome.Unknown();
             case TOO_LARGE -> new OperationOutcome.TooLarge(in.readVarint(Integer.MAX_VALUE));
+            case STEPPED -> StepCodec.readOutcome(in);
             default -> throw malformed("unknown outcome type");
         };
     }
 
-    private static void writeReply(ByteWriter out, WriteReply reply) {
+    static void writeReply(ByteWriter out, WriteReply reply) {
         out.writeByte(RowCodec.replyKindCode(reply.kind()));
         out.writeStamp(reply.etag());
         out.writeVarint(reply.version());
@@ -281,7 +298,7 @@ public final class OperationCodec {
         out.writeVarint(reply.fencingNumber());
     }
 
-    private static WriteReply readReply(ByteReader in) {
+    static WriteReply readReply(ByteReader in) {
         return new WriteReply(
                 RowCodec.replyKind(in.readByte()), in.readStamp(), in.readVarint(), in.readVarint(), in.readVarint());
     }

@@ -62,7 +62,7 @@ public sealed interface RpcRequest {
                 for (Row.Entry entry : accept.entries()) {
                     bytes += OVERHEAD_BYTES
                             + entry.key().length()
-                            + entry.row().state().content().length();
+                            + entry.row().state().variableBytes();
                 }
             }
             return bytes;
@@ -98,9 +98,7 @@ public sealed interface RpcRequest {
             Operation operation = request.operation();
             return OVERHEAD_BYTES
                     + operation.key().length()
-                    + (operation.action() instanceof Operation.Action.Put put
-                            ? put.value().length()
-                            : 0);
+                    + operation.action().valueBytes();
         }
 
         @Override

@@ -39,6 +39,7 @@ public final class BackupDriver {
     private final BackupSettings settings;
     private final Bytes prefix;
     private final List<PartitionCopy> copies;
+    private final CopiedIntents intents = new CopiedIntents();
     private final Promise<Result> done = Promise.promise();
     private long lastPageMillis;
     private int holds;
@@ -69,7 +70,7 @@ public final class BackupDriver {
         this.settings = settings;
         this.prefix = prefix;
         this.copies = IntStream.range(0, partitions)
-                .mapToObj(partition -> new PartitionCopy(partition, id, transport, sink, settings))
+                .mapToObj(partition -> new PartitionCopy(partition, id, transport, sink, settings, intents))
                 .toList();
     }
 
@@ -140,6 +141,9 @@ public final class BackupDriver {
             // The checks also end the holds, so they are sent even if the attempt has already failed.
             return askAll(started(), PartitionCopy::check).map(checks -> {
                 boolean unchanged = Collections.frequency(checks, Status.DONE) == copies.size();
+                if (unchanged) {
+                    intents.applyCommitted(prefix, sink);
+                }
                 return Optional.of(result).filter(valid -> unchanged);
             });
         });

@@ -1,11 +1,22 @@
 package io.trivet.core.backup;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.ListedKey;
 import java.util.List;
+import java.util.Map;
 
-/** A leader's response to a {@link BackupRequest}. Each listed key has its value. */
-public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> deleted) {
+/**
+ * A leader's response to a {@link BackupRequest}. Each listed key has its value.
+ *
+ * @param intents those of the changed keys, and those of committed anchors outside the backup's prefix
+ */
+public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> deleted, Map<Bytes, Intent> intents) {
+
+    public BackupResponse(Status status, List<ListedKey> values, List<Bytes> deleted) {
+        this(status, values, deleted, Map.of());
+    }
+
     public enum Status {
         DONE,
         /** The leader has more rows or changes. */

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.leader.WriteObservers;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
@@ -141,12 +142,19 @@ final class BackupSession implements WriteObservers.Observer {
         });
     }
 
-    private static BackupResponse toResponse(Status status, Map<Bytes, Optional<Row>> chosen) {
+    private BackupResponse toResponse(Status status, Map<Bytes, Optional<Row>> chosen) {
         List<ListedKey> values = new ArrayList<>();
         List<Bytes> deleted = new ArrayList<>();
-        chosen.forEach((key, found) -> found.flatMap(row -> ListedKey.of(key, row, true))
-                .ifPresentOrElse(values::add, () -> deleted.add(key)));
-        return new BackupResponse(status, values, deleted);
+        Map<Bytes, Intent> intents = new LinkedHashMap<>();
+        chosen.forEach((key, found) -> {
+            if (covers(key)) {
+                found.flatMap(row -> ListedKey.of(key, row, true)).ifPresentOrElse(values::add, () -> deleted.add(key));
+            }
+            found.filter(row -> matters(key, row))
+                    .flatMap(row -> row.state().intent())
+                    .ifPresent(intent -> intents.put(key, intent));
+        });
+        return new BackupResponse(status, values, deleted, intents);
     }
 
     private static Status status(boolean more) {
@@ -176,22 +184,24 @@ final class BackupSession implements WriteObservers.Observer {
     }
 
     @Override
-    public Optional<Future<Void>> holdOn(Bytes key) {
-        return hold.filter(current -> covers(key)).map(current -> current.released.future());
+    public Optional<Future<Void>> holdOn(Bytes key, Row row) {
+        return hold.filter(current -> matters(key, row)).map(current -> current.released.future());
     }
 
     /** A page may contain this row although it is never chosen (B2). */
     @Override
     public void onSent(Bytes key, Row row) {
-        if (covers(key)) {
+        if (matters(key, row)) {
             running.add(key);
+            note(key, row.state().variableBytes());
         }
-        note(key, row.state().content().length());
     }
 
     @Override
     public void onChosen(Bytes key, Row chosen) {
-        note(key, chosen.state().content().length());
+        if (matters(key, chosen)) {
+            note(key, chosen.state().variableBytes());
+        }
         if (running.remove(key) && running.isEmpty()) {
             hold.ifPresent(current -> current.idle.tryComplete());
         }
@@ -199,23 +209,35 @@ final class BackupSession implements WriteObservers.Observer {
 
     /** A value that is still loading may be large, so it gets a response of its own. */
     private void noteDirty(Bytes key) {
-        note(key, leader.cache().isKnown(key) ? 0 : BackupSettings.PAGE_BYTES);
+        if (covers(key) || knownRow(key).filter(row -> matters(key, row)).isPresent()) {
+            note(key, leader.cache().isKnown(key) ? 0 : BackupSettings.PAGE_BYTES);
+        }
     }
 
     private void note(Bytes key, int valueBytes) {
-        if (covers(key) && isOpen()) {
-            noted.add(key, Math.max(valueBytes, knownValueBytes(key)));
+        if (isOpen()) {
+            noted.add(
+                    key,
+                    Math.max(
+                            valueBytes,
+                            knownRow(key)
+                                    .map(row -> row.state().variableBytes())
+                                    .orElse(0)));
             onNoted.run();
         }
     }
 
-    private int knownValueBytes(Bytes key) {
-        return leader.cache().isKnown(key)
-                ? leader.cache()
-                        .knownRow(key)
-                        .map(row -> row.state().content().length())
-                        .orElse(0)
-                : 0;
+    private Optional<Row> knownRow(Bytes key) {
+        return leader.cache().isKnown(key) ? leader.cache().knownRow(key) : Optional.empty();
+    }
+
+    /** An anchor outside the prefix matters if its commit applies an intent inside the prefix (B5). */
+    private boolean matters(Bytes key, Row row) {
+        return covers(key)
+                || row.state()
+                        .intent()
+                        .filter(intent -> intent.committed().stream().anyMatch(other -> covers(other.key())))
+                        .isPresent();
     }
 
     private boolean covers(Bytes key) {

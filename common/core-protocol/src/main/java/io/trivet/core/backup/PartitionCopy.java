@@ -21,6 +21,7 @@ final class PartitionCopy {
     private final BackupTransport transport;
     private final BackupSink sink;
     private final BackupSettings settings;
+    private final CopiedIntents intents;
     private long lastNumber;
     private long startedBy = NOT_STARTED;
     private long received;
@@ -29,12 +30,19 @@ final class PartitionCopy {
     private boolean responsive;
     private int restarts;
 
-    PartitionCopy(int partition, UUID backup, BackupTransport transport, BackupSink sink, BackupSettings settings) {
+    PartitionCopy(
+            int partition,
+            UUID backup,
+            BackupTransport transport,
+            BackupSink sink,
+            BackupSettings settings,
+            CopiedIntents intents) {
         this.partition = partition;
         this.backup = backup;
         this.transport = transport;
         this.sink = sink;
         this.settings = settings;
+        this.intents = intents;
     }
 
     /** Returns {@link Status#DONE} after the last page. */
@@ -64,6 +72,7 @@ final class PartitionCopy {
             if (!changes.values().isEmpty() || !changes.deleted().isEmpty()) {
                 sink.updated(partition, changes.values(), changes.deleted());
             }
+            intents.update(partition, changes);
             return changes.status();
         });
     }
@@ -96,6 +105,7 @@ final class PartitionCopy {
 
     private void restart() {
         sink.discard(partition);
+        intents.discard(partition);
         startedBy = NOT_STARTED;
         after = Bytes.EMPTY;
         copied = false;

@@ -1,5 +1,7 @@
 package io.trivet.core.data;
 
+import java.util.Optional;
+
 /**
  * The replicated state of a key: everything in its {@link Row} except the stamp.
  *
@@ -15,8 +17,24 @@ public record KeyState(
         long expiresAt,
         long writtenAt,
         VectorClock clock,
-        RecentOperations recent) {
+        RecentOperations recent,
+        TransactionState transactions) {
     public static final long NEVER = Long.MAX_VALUE;
+
+    /** The {@link #dueAt} of all rows with an intent, and of no other row. A new leader finds them by it (T10). */
+    public static final long INTENT_DUE_AT = 0;
+
+    /** Creates the state of a key that no transaction has used. */
+    public KeyState(
+            Content content,
+            RowStamp etag,
+            long version,
+            long expiresAt,
+            long writtenAt,
+            VectorClock clock,
+            RecentOperations recent) {
+        this(content, etag, version, expiresAt, writtenAt, clock, recent, TransactionState.NONE);
+    }
 
     /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
     public static KeyState absent(VectorClock purgedClock, OperationId newestPurgedId) {
@@ -31,23 +49,49 @@ public record KeyState(
     }
 
     public KeyState withWrittenAt(long wallClockMillis) {
-        return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent);
+        return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent, transactions);
     }
 
     /** Replaces the bytes of a value, and keeps its media type. A tombstone stays as it is. */
     public KeyState withValueBytes(Bytes bytes) {
         return content instanceof Content.Value value
                 ? new KeyState(
-                        new Content.Value(bytes, value.mediaType()), etag, version, expiresAt, writtenAt, clock, recent)
+                        new Content.Value(bytes, value.mediaType()),
+                        etag,
+                        version,
+                        expiresAt,
+                        writtenAt,
+                        clock,
+                        recent,
+                        transactions)
                 : this;
     }
 
+    /** Returns the state as a reader sees it, which also lacks intent and decisions. */
     public KeyState withoutRecentOperations() {
-        return withRecentOperations(RecentOperations.NONE);
+        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, RecentOperations.NONE);
     }
 
     public KeyState withRecentOperations(RecentOperations operations) {
-        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations);
+        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations, transactions);
+    }
+
+    public KeyState withTransactions(TransactionState other) {
+        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, other);
+    }
+
+    public Optional<Intent> intent() {
+        return transactions.intent();
+    }
+
+    /** Returns the newest id of a write or a transaction that this key has seen. */
+    public OperationId newestId() {
+        return OperationId.max(recent.newestId(), transactions.decisions().newestId());
+    }
+
+    /** Returns the size of the value and of the intent. All other fields are small. */
+    public int variableBytes() {
+        return content.length() + (intent().isPresent() ? intent().get().variableBytes() : 0);
     }
 
     /** Grows with each change. Unlike the version, it survives a deletion and a purge. */
@@ -61,11 +105,12 @@ public record KeyState(
 
     /** Returns when a value expires, or when a tombstone's grace period starts. Sweeps ignore the row until then. */
     public long dueAt() {
-        return isPresent() ? expiresAt : writtenAt;
+        return intent().isPresent() ? INTENT_DUE_AT : Math.max(INTENT_DUE_AT + 1, isPresent() ? expiresAt : writtenAt);
     }
 
+    /** A value does not expire under an intent, because the transaction has seen it (T2). */
     public boolean isExpired(long wallClockMillis) {
-        return isPresent() && expiresAt <= wallClockMillis;
+        return isPresent() && expiresAt <= wallClockMillis && intent().isEmpty();
     }
 
     /** A value, or a tombstone for a deleted key. */

@@ -23,12 +23,23 @@ public record Operation(
         return action instanceof Action.Get;
     }
 
+    public Operation withAction(Action other) {
+        return new Operation(id, key, other, precondition, fingerprint, gateway, answeredBelow);
+    }
+
     public Operation withId(OperationId newId) {
         return new Operation(newId, key, action, precondition, fingerprint, gateway, answeredBelow);
     }
 
     /** The read or write to perform. */
-    public sealed interface Action {
+    public sealed interface Action
+            permits Action.Get,
+                    Action.Put,
+                    Action.Delete,
+                    Action.Increment,
+                    Action.Touch,
+                    Action.OnLock,
+                    TransactionStep {
         /** The value never expires. */
         long NO_TTL = 0;
 
@@ -103,9 +114,17 @@ public record Operation(
          */
         record Abandon(UUID leaseId, long fencingNumber) implements OnLock {}
 
+        /** Returns the size of the value that the action carries to the leader. */
+        default int valueBytes() {
+            if (this instanceof TransactionStep.WriteIntent intent) {
+                return intent.write().map(Action::valueBytes).orElse(0);
+            }
+            return this instanceof Put put ? put.value.length() : 0;
+        }
+
         /** Returns the expected size of the value if it exceeds {@link KeyState.Content#LARGE_BYTES}, otherwise 0. */
         default int largeBytes() {
-            int bytes = this instanceof Put put ? put.value.length() : this instanceof Get get ? get.maxBytes : 0;
+            int bytes = this instanceof Get get ? get.maxBytes : valueBytes();
             return bytes > KeyState.Content.LARGE_BYTES ? bytes : 0;
         }
     }

@@ -31,7 +31,7 @@ public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp h
     public PurgeWatermark covering(Row tombstone) {
         KeyState state = tombstone.state();
         return new PurgeWatermark(
-                OperationId.max(newestId, state.recent().newestId()),
+                OperationId.max(newestId, state.newestId()),
                 clock.merge(state.clock()),
                 RowStamp.max(tombstone.stamp(), highestStamp),
                 fencingFloor);

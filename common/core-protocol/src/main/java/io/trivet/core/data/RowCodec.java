@@ -22,6 +22,7 @@ public final class RowCodec {
     private static final int ETAG_IS_STAMP = 2;
     private static final int LOCAL_CLOCK = 4;
     private static final int GENERAL_CLOCK = 8;
+    private static final int HAS_TRANSACTIONS = 16;
     private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | LOCAL_CLOCK | GENERAL_CLOCK;
 
     // Recent operations
@@ -55,7 +56,8 @@ public final class RowCodec {
     public static byte[] pack(Row row) {
         ByteWriter out = new ByteWriter(FIXED_FIELD_BYTES
                 + row.state().recent().operations().encodedLength()
-                + row.state().content().length());
+                + row.state().transactions().decisions().operations().encodedLength()
+                + row.state().variableBytes());
         write(out, row);
         return out.toByteArray();
     }
@@ -78,7 +80,11 @@ public final class RowCodec {
         KeyState state = row.state();
         boolean etagIsStamp = state.etag().equals(row.stamp());
         int clock = clockKind(state.clock());
-        out.writeByte((state.isPresent() ? HAS_VALUE : 0) | (etagIsStamp ? ETAG_IS_STAMP : 0) | clock);
+        boolean hasTransactions = !state.transactions().isEmpty();
+        out.writeByte((state.isPresent() ? HAS_VALUE : 0)
+                | (etagIsStamp ? ETAG_IS_STAMP : 0)
+                | clock
+                | (hasTransactions ? HAS_TRANSACTIONS : 0));
         out.writeStamp(row.stamp());
         if (!etagIsStamp) {
             out.writeStamp(state.etag());
@@ -88,6 +94,9 @@ public final class RowCodec {
         out.writeVarint(state.writtenAt());
         writeClock(out, state.clock(), clock);
         writeRecent(out, state.recent());
+        if (hasTransactions) {
+            writeTransactions(out, state.transactions());
+        }
         if (state.content() instanceof KeyState.Content.Value value) {
             out.writeString(value.mediaType());
             out.writeBytes(value.bytes());
@@ -95,7 +104,15 @@ public final class RowCodec {
     }
 
     public static Row read(ByteReader in) {
-        int flags = in.readByte(ROW_FLAGS);
+        return read(in, in.readByte(ROW_FLAGS | HAS_TRANSACTIONS));
+    }
+
+    /** An intent within an intent could overflow the stack. */
+    static Row readWithoutTransactions(ByteReader in) {
+        return read(in, in.readByte(ROW_FLAGS));
+    }
+
+    private static Row read(ByteReader in, int flags) {
         RowStamp stamp = in.readStamp();
         RowStamp etag = (flags & ETAG_IS_STAMP) != 0 ? stamp : readEtag(in, stamp);
         long version = in.readVarint();
@@ -103,8 +120,21 @@ public final class RowCodec {
         long writtenAt = in.readVarint();
         VectorClock clock = readClock(in, flags & (LOCAL_CLOCK | GENERAL_CLOCK));
         RecentOperations recent = readRecent(in);
+        TransactionState transactions = (flags & HAS_TRANSACTIONS) != 0 ? readTransactions(in) : TransactionState.NONE;
         KeyState.Content content = (flags & HAS_VALUE) != 0 ? readValue(in) : KeyState.Content.TOMBSTONE;
-        return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent));
+        return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, transactions));
+    }
+
+    private static void writeTransactions(ByteWriter out, TransactionState transactions) {
+        writeRecent(out, transactions.decisions());
+        out.writeOptional(transactions.intent(), IntentCodec::write);
+    }
+
+    private static TransactionState readTransactions(ByteReader in) {
+        RecentOperations decisions = readRecent(in);
+        TransactionState transactions = new TransactionState(in.readOptional(IntentCodec::read), decisions);
+        require(!transactions.isEmpty(), "redundant transaction state");
+        return transactions;
     }
 
     private static RowStamp readEtag(ByteReader in, RowStamp stamp) {

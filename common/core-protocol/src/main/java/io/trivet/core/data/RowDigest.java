@@ -28,7 +28,32 @@ public final class RowDigest {
         hash = add(hash, state.writtenAt());
         hash = add(hash, content(state.content(), seed));
         hash = add(hash, clock(state.clock(), seed));
-        return avalanche(add(hash, recent(state.recent(), seed)));
+        hash = add(hash, recent(state.recent(), seed));
+        return avalanche(state.transactions().isEmpty() ? hash : add(hash, transactions(state.transactions(), seed)));
+    }
+
+    private static long transactions(TransactionState transactions, long seed) {
+        long hash = recent(transactions.decisions(), seed);
+        if (transactions.intent().isEmpty()) {
+            return hash;
+        }
+        Intent intent = transactions.intent().get();
+        hash = add(
+                add(add(add(hash, intent.stamp()), intent.transaction()), intent.attempt()), intent.patienceMillis());
+        hash = add(
+                hash,
+                intent.next()
+                        .map(next -> of(Bytes.EMPTY, new Row(RowStamp.NONE, next), seed))
+                        .orElse(0L));
+        hash = add(hash, intent.anchor().map(anchor -> name(anchor, seed)).orElse(0L));
+        for (Intent.Name other : intent.committed()) {
+            hash = add(hash, name(other, seed));
+        }
+        return hash;
+    }
+
+    private static long name(Intent.Name name, long seed) {
+        return add(bytes(name.key().array(), seed), name.stamp());
     }
 
     private static long content(KeyState.Content content, long seed) {

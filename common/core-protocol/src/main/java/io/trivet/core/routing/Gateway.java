@@ -3,9 +3,12 @@ package io.trivet.core.routing;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.StepClient;
+import io.trivet.core.consensus.protocol.StepOutcome;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
 import io.trivet.core.topology.ClusterMap;
@@ -78,6 +81,26 @@ public final class Gateway {
         return new OperationDriver(this, operation, id).start();
     }
 
+    /** Runs a step for a leader that resolves an intent. See {@link StepClient}. */
+    public Future<StepOutcome> sendStep(Bytes key, TransactionStep step) {
+        return submit(GatewayRequest.of(key, step))
+                .compose(result -> result instanceof GatewayResult.Stepped stepped
+                        ? Future.succeededFuture(stepped.outcome())
+                        : Future.failedFuture("no leader has answered the step"));
+    }
+
+    public GatewaySettings settings() {
+        return settings;
+    }
+
+    public long nowMillis() {
+        return scheduler.nowMillis();
+    }
+
+    public long nextRandom() {
+        return random.getAsLong();
+    }
+
     public int inFlight() {
         return inFlight;
     }
@@ -101,7 +124,8 @@ public final class Gateway {
     void onResponse(RetrySafety.Attempt attempt, OperationResponse response) {
         suspects.onResponse(attempt.worker());
         boolean served = response.outcome() instanceof OperationOutcome.Done
-                || response.outcome() instanceof OperationOutcome.Found;
+                || response.outcome() instanceof OperationOutcome.Found
+                || response.outcome() instanceof StepOutcome;
         if (served) {
             recordLatency(attempt);
         }

@@ -1,5 +1,6 @@
 package io.trivet.core.routing;
 
+import io.trivet.core.consensus.protocol.StepOutcome;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
@@ -20,6 +21,9 @@ public sealed interface GatewayResult {
 
     /** A read has returned the key's row, if there is one. */
     record Found(OperationId id, int worker, Optional<Row> row) implements Served {}
+
+    /** A leader has run a step of a transaction. */
+    record Stepped(OperationId id, int worker, StepOutcome outcome) implements Served {}
 
     /** A read with a size limit found a longer value. */
     record TooLarge(OperationId id, int size) implements GatewayResult {}

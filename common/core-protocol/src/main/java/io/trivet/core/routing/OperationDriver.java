@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.StepOutcome;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
@@ -156,6 +157,8 @@ final class OperationDriver {
         }
         if (outcome instanceof OperationOutcome.Found found) {
             finish(new GatewayResult.Found(retrySafety.id(), attempt.worker(), found.row()));
+        } else if (outcome instanceof StepOutcome step) {
+            finish(new GatewayResult.Stepped(retrySafety.id(), attempt.worker(), step));
         } else if (outcome instanceof OperationOutcome.TooLarge large) {
             finish(new GatewayResult.TooLarge(retrySafety.id(), large.size()));
         } else if (outcome instanceof OperationOutcome.Done done && retrySafety.mayReturn(attempt, done.reply())) {
@@ -181,11 +184,17 @@ final class OperationDriver {
                 onNotLeader(
                         attempt,
                         rejection.leaderHint() == attempt.worker() ? Rejected.NO_HINT : rejection.leaderHint());
+            case BLOCKED -> onBlocked(attempt);
             case STALE_MAP -> onStaleMap(attempt);
             case OVERLOADED, DEADLINE_EXCEEDED -> schedule(backoff.nextPauseMillis(), this::sendToLeader);
             case ID_TOO_OLD -> onIdTooOld(attempt, rejection.newestId());
             case ID_FROM_THE_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
         }
+    }
+
+    private void onBlocked(Attempt attempt) {
+        gateway.router.onServed(partition(), attempt.worker());
+        schedule(0, this::sendToLeader);
     }
 
     private void onNotLeader(Attempt attempt, int hint) {

@@ -1,13 +1,81 @@
 package io.trivet.core.transaction;
 
-import io.vertx.core.Future;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.routing.GatewayResult.NotApplied;
+import io.trivet.core.routing.GatewayResult.Reason;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 
+/** Repeats {@link TransactionAttempt}s until one has a result, or until the deadline. */
 public final class TransactionDriver {
-    private TransactionDriver() {}
+    /** The patience starts at the gateway's longest attempt timeout, and doubles up to this multiple of it. */
+    private static final int MAX_PATIENCE_FACTOR = 8;
 
-    /** The future completes by the deadline and never fails. */
+    private final Gateway gateway;
+    private final TransactionPlan plan;
+    private final StepSender steps;
+    private final Promise<TransactionResult> promise = Promise.promise();
+    private final int firstPatienceMillis;
+    private int patienceMillis;
+    private int attempts;
+    private boolean claimsAllKeys;
+
+    private TransactionDriver(Gateway gateway, TransactionRequest request) {
+        this.gateway = gateway;
+        this.plan = new TransactionPlan(request);
+        this.steps = new StepSender(gateway, request);
+        this.firstPatienceMillis = (int) gateway.settings().attempts().maxMillis();
+        this.patienceMillis = firstPatienceMillis;
+    }
+
+    /** The future completes by the deadline. It fails only because of a bug, and the outcome is then unknown. */
     public static Future<TransactionResult> run(Gateway gateway, TransactionRequest request) {
-        return Future.failedFuture("not built yet");
+        TransactionDriver driver = new TransactionDriver(gateway, request);
+        driver.startAttempt();
+        return driver.promise.future();
+    }
+
+    private void startAttempt() {
+        long startMillis = gateway.nowMillis();
+        TransactionAttempt attempt = new TransactionAttempt(
+                plan,
+                steps,
+                new TransactionAttempt.Options(++attempts, gateway.nextRandom(), patienceMillis, claimsAllKeys));
+        attempt.run()
+                .onFailure(this::onFailure)
+                .onSuccess(result -> result.ifPresentOrElse(promise::complete, () -> {
+                    // Keys that change all the time need intents, and a slow cluster needs more patience.
+                    claimsAllKeys |= attempt.haveReadsChanged();
+                    if (gateway.nowMillis() - startMillis > patienceMillis) {
+                        patienceMillis = Math.min(2 * patienceMillis, MAX_PATIENCE_FACTOR * firstPatienceMillis);
+                    }
+                    retry(steps.id());
+                }));
+    }
+
+    private void onFailure(Throwable cause) {
+        if (!(cause instanceof StepSender.UnservedException unserved)) {
+            promise.fail(cause);
+        } else if (unserved.mayHaveCommitted() || isFinal(unserved.result())) {
+            promise.complete(new TransactionResult.Undecided(unserved.result()));
+        } else {
+            steps.dropOwnId();
+            retry(unserved.result().id());
+        }
+    }
+
+    /** The gateway can replace its own id if that is too old. */
+    private boolean isFinal(GatewayResult result) {
+        return result instanceof NotApplied refusal && (refusal.reason() != Reason.ID_TOO_OLD || steps.hasClientId());
+    }
+
+    private void retry(OperationId id) {
+        if (steps.hasTimeLeft()) {
+            startAttempt();
+        } else {
+            promise.complete(new TransactionResult.Undecided(new NotApplied(id, Reason.DEADLINE)));
+        }
     }
 }

@@ -2,9 +2,9 @@ package io.trivet.core.transaction;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
-import java.util.List;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,13 +1,12 @@
 package io.trivet.core.transaction;
 
-import io.trivet.core.data.WriteReply;
-
 import io.trivet.core.data.Bytes;
-import io.trivet.core.routing.GatewayResult;
-import java.util.Map;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.Verdict;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.routing.GatewayResult;
+import java.util.Map;
 
 /** The result of a transaction for its client. */
 public sealed interface TransactionResult {

@@ -96,7 +96,9 @@ final class AcceptRound {
             queue.chosenRow().onLocalAccept(row, storedNow);
         }
         if (!isChosen() && proposer.isQuorum(stored)) {
-            leader.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
+            if (!queue.chosenRow().differsOnlyInIntent(row.state())) {
+                leader.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
+            }
             queue.chosenRow().learn(Optional.of(row), storedLocally);
             leader.observers().onChosen(queue.key(), row);
             chosen.tryComplete();

@@ -2,9 +2,11 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.protocol.OperationOutcome.Found;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
 import java.util.Optional;
 
 /**
@@ -35,6 +37,7 @@ final class ChosenRow {
         row = found;
         leader.cache().addBytes(valueBytes() - before);
         storedLocally = isStoredLocally;
+        leader.intents().onKnown(key, intent());
     }
 
     void markStoredLocally() {
@@ -68,7 +71,30 @@ final class ChosenRow {
     }
 
     long valueBytes() {
-        return row.map(known -> known.state().content().length()).orElse(0);
+        return row.map(known -> known.state().variableBytes()).orElse(0);
+    }
+
+    Optional<Intent> intent() {
+        return row.isPresent() ? row.get().state().intent() : Optional.empty();
+    }
+
+    /** Whether the local replica alone tells everything about the key. An intent may hide a committed value. */
+    boolean isClean() {
+        return isStoredLocally() && intent().isEmpty();
+    }
+
+    /** Whether a read can be answered from this row, without a write before it. */
+    boolean isReadable() {
+        return known && !isExpired() && intent().isEmpty();
+    }
+
+    /** Whether the next row only writes, commits or drops an intent. */
+    boolean differsOnlyInIntent(KeyState next) {
+        if (!known || intent().isEmpty() && next.intent().isEmpty()) {
+            return false;
+        }
+        KeyState before = state(PurgeWatermark.NONE);
+        return before.etag().equals(next.etag()) && before.version() == next.version();
     }
 
     /** A key without a row inherits its state from the watermark. */
@@ -80,16 +106,16 @@ final class ChosenRow {
         return row.map(r -> r.stamp().step()).orElse(0L);
     }
 
-    long newestIdMillis() {
-        return row.isPresent() ? row.get().state().recent().newestId().timeMillis() : 0;
-    }
-
-    boolean isExpired() {
+    private boolean isExpired() {
         return row.filter(r -> r.state().isExpired(leader.wallClockMillis())).isPresent();
     }
 
     Found readOutcome() {
-        return new Found(row.filter(r -> !r.isTombstone())
-                .map(r -> new Row(r.stamp(), r.state().withoutRecentOperations())));
+        return row.isPresent() ? found(row.get().stamp(), row.get().state()) : new Found(Optional.empty());
+    }
+
+    static Found found(RowStamp stamp, KeyState state) {
+        return new Found(
+                state.isPresent() ? Optional.of(new Row(stamp, state.withoutRecentOperations())) : Optional.empty());
     }
 }

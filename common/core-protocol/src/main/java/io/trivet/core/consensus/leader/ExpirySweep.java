@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class ExpirySweep {
         }
         replicaProbe = Optional.empty();
         KeySelection due = nextPage.orElseGet(() -> KeySelection.Due.until(leader.wallClockMillis()));
-        return readPage(due)
+        return readPage(leader, due)
                 .compose(
                         page -> FutureSequence.forEach(page.keys(), this::visit).map(page))
                 .compose(page -> {
@@ -52,7 +53,8 @@ final class ExpirySweep {
                 });
     }
 
-    private Future<ReplicaResponse.KeyPage> readPage(KeySelection due) {
+    /** Reads a page of keys from the leader's own replica. */
+    static Future<ReplicaResponse.KeyPage> readPage(Leader leader, KeySelection due) {
         Proposer proposer = leader.proposer();
         ReplicaRequest request = new ReplicaRequest.ListKeys(
                 proposer.partition(),
@@ -74,7 +76,8 @@ final class ExpirySweep {
     }
 
     private Future<Void> visit(RowSummary stored) {
-        if (stored.key().equals(PurgeWatermark.KEY)) {
+        // A row with an intent neither expires nor is purged (T2).
+        if (stored.key().equals(PurgeWatermark.KEY) || stored.dueAt() == KeyState.INTENT_DUE_AT) {
             return Future.succeededFuture();
         }
         if (!stored.tombstone()) {

@@ -1,8 +1,12 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
+import java.util.Optional;
 
 /**
  * Ensures that a new leader's local replica stores the chosen row of every key. Afterwards, the leader can learn keys
@@ -26,6 +30,8 @@ final class FailoverVerification {
     Future<Void> run() {
         return findQuorum()
                 .compose(found -> new ReplicaComparison(leader, proposer, preferVoters(answered), this::learn).run())
+                .compose(equal -> FutureSequence.<KeySelection>repeat(
+                        KeySelection.Due.until(KeyState.INTENT_DUE_AT), this::loadIntents))
                 .map(done -> {
                     if (!proposer.hasEnded()) {
                         leader.markVerified();
@@ -52,6 +58,13 @@ final class FailoverVerification {
         WorkerSet others = workers.minus(
                 proposer.config().joiningReplicas().without(leader.env().self()));
         return proposer.isQuorum(others) ? others : workers;
+    }
+
+    /** The leader must resolve these intents, and lists must not trust the stored rows of their keys (T10). */
+    private Future<Optional<KeySelection>> loadIntents(KeySelection selection) {
+        return ExpirySweep.readPage(leader, selection)
+                .compose(page -> FutureSequence.forEachInBatches(page.keys(), stored -> learn(stored.key()))
+                        .map(page.hasMore() ? Optional.of(selection.after(page.last())) : Optional.empty()));
     }
 
     private Future<Void> learn(Bytes key) {

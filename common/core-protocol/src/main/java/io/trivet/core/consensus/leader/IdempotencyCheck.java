@@ -51,7 +51,7 @@ final class IdempotencyCheck {
         return Optional.empty();
     }
 
-    private Optional<RecentOperations.Entry> find(OperationId id, RecentOperations recent) {
+    Optional<RecentOperations.Entry> find(OperationId id, RecentOperations recent) {
         for (RecentOperations.Entry entry : recorded) {
             if (entry.id().equals(id)) {
                 return Optional.of(entry);
@@ -68,7 +68,11 @@ final class IdempotencyCheck {
     }
 
     void record(Operation operation, WriteReply reply) {
-        recorded.add(new RecentOperations.Entry(operation.id(), operation.fingerprint(), operation.gateway(), reply));
+        record(new RecentOperations.Entry(operation.id(), operation.fingerprint(), operation.gateway(), reply));
+    }
+
+    void record(RecentOperations.Entry entry) {
+        recorded.add(entry);
     }
 
     /** Returns the operations that the batch's row must remember. */

@@ -103,7 +103,7 @@ public final class KeyCache {
      */
     private static boolean mayEvict(KeyQueue queue) {
         boolean watermark = queue.key().equals(PurgeWatermark.KEY);
-        return !watermark && queue.isIdle() && queue.chosenRow().isStoredLocally();
+        return !watermark && queue.isIdle() && queue.chosenRow().isClean();
     }
 
     private void onEvicted(KeyQueue queue) {

@@ -54,7 +54,7 @@ final class KeyLearner {
     /** The size of a value is unknown until it arrives. A value that does not fit in memory is read again later. */
     private void addResponse(int worker, Optional<Row> row) {
         responses.put(worker, row);
-        int size = row.map(found -> found.state().content().length()).orElse(0);
+        int size = row.map(found -> found.state().variableBytes()).orElse(0);
         if (size > SMALL_VALUE_BYTES && reservedBytes == 0) {
             missingBytes = size;
             tryReserve();

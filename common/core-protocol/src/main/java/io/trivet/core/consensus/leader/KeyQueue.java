@@ -4,13 +4,14 @@ import io.trivet.core.consensus.leader.OperationIntake.Caller;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,6 +37,7 @@ final class KeyQueue {
     private boolean batchQueued;
     private boolean ended;
     private boolean markedDirty;
+    private boolean rejectionScheduled;
     private int pendingReads;
 
     KeyQueue(Leader leader, Bytes key) {
@@ -60,7 +62,7 @@ final class KeyQueue {
     }
 
     boolean tryMarkClean() {
-        markedDirty = !chosenRow.isStoredLocally() || hasTasks();
+        markedDirty = !chosenRow.isClean() || hasTasks();
         return !markedDirty;
     }
 
@@ -86,7 +88,7 @@ final class KeyQueue {
 
     /** The confirmation must have been requested after the read arrived. The key may be learned in parallel. */
     private void read(Caller caller, Future<Void> confirmed) {
-        if (!chosenRow.isKnown() || chosenRow.isExpired()) {
+        if (!chosenRow.isReadable()) {
             addToNextBatch(caller.withConfirmation(confirmed));
             return;
         }
@@ -102,14 +104,32 @@ final class KeyQueue {
             leader.intake().respond(caller, Rejected.notLeader(leader.leaderHint()));
         } else {
             waiting.add(caller);
-            queueBatch();
+            Optional<Intent> intent = chosenRow.intent();
+            if (!hasTasks() && intent.isPresent() && IntentApplier.blocks(intent.get(), caller.operation())) {
+                onBlocked(caller.operation());
+            } else {
+                queueBatch();
+            }
+        }
+    }
+
+    /** Rejects the operation soon, because a longer silence would look like a dead leader. The gateway resends it. */
+    private void onBlocked(Operation operation) {
+        leader.intents().onBlocked(operation);
+        if (!rejectionScheduled) {
+            rejectionScheduled = true;
+            leader.env().scheduler().schedule(leader.settings().times().blockedMillis(), () -> {
+                rejectionScheduled = false;
+                waiting.takeAll(other -> !IntentApplier.endsIntent(other))
+                        .forEach(caller -> leader.intake().respond(caller, Rejected.BLOCKED));
+            });
         }
     }
 
     private void answerRead(Caller caller, boolean confirmed) {
         if (ended || !confirmed) {
             leader.intake().respond(caller, Rejected.notLeader(leader.leaderHint()));
-        } else if (!chosenRow.isKnown() || chosenRow.isExpired()) {
+        } else if (!chosenRow.isReadable()) {
             submit(caller);
         } else {
             leader.intake().respond(caller, chosenRow.readOutcome());
@@ -141,41 +161,31 @@ final class KeyQueue {
     }
 
     private Future<Void> applyBatch(PurgeWatermark watermark) {
-        inFlight = leader.intake()
-                .rejectOverdue(waiting.take(leader.settings().limits().recentIds()));
+        KeyBatch batch = new KeyBatch(leader, chosenRow, watermark);
+        inFlight = batch.callers();
+        batch.takeFrom(waiting, leader.settings().limits().recentIds());
         if (!waiting.isEmpty()) {
-            queueBatch();
+            continueAfter(batch.intent());
         }
-        WriteBatchApplier batch =
-                leader.intake().newBatch(chosenRow.step(), chosenRow.state(watermark), watermark.fencingFloor());
-        batch.expireIfDue();
-        for (Caller caller : inFlight) {
-            if (!caller.isRead()) {
-                caller.setOutcome(batch.apply(
-                        caller.request().operation(), caller.request().mayBeDuplicate()));
-                respondIfRejected(caller);
-            }
-        }
-        if (!batch.hasChanges()) {
-            List<Caller> unchanged = inFlight;
+        Optional<Row> row = batch.row();
+        if (row.isEmpty()) {
             inFlight = List.of();
-            unchanged.forEach(this::answerWhenConfirmed);
+            batch.callers().forEach(this::answerWhenConfirmed);
             return Future.succeededFuture();
         }
-        return propose(batch.toRow(leader.intake()::isAnswered), "write").map(chosen -> {
-            for (Caller caller : inFlight) {
-                OperationOutcome outcome = caller.isRead() ? chosenRow.readOutcome() : caller.outcome();
-                leader.intake().respond(caller, outcome, chosenRow.newestIdMillis());
-            }
+        return propose(row.get(), "write").map(chosen -> {
+            batch.respond(row.get());
             inFlight = List.of();
             return null;
         });
     }
 
-    /** Only a rejection is answered at once. A decline depends on the batch, which may never be chosen (F5). */
-    private void respondIfRejected(Caller caller) {
-        if (caller.outcome() instanceof Rejected rejected) {
-            leader.intake().respond(caller, rejected);
+    /** Blocked operations need no batch of their own. The step that ends the intent brings one. */
+    private void continueAfter(Optional<Intent> intent) {
+        if (intent.isEmpty() || waiting.operations().anyMatch(other -> !IntentApplier.blocks(intent.get(), other))) {
+            queueBatch();
+        } else {
+            waiting.operations().forEach(this::onBlocked);
         }
     }
 
@@ -215,7 +225,7 @@ final class KeyQueue {
 
     /** Replicates a new row until it is chosen. Call this only from a task. */
     Future<Void> propose(Row next, String reason) {
-        Optional<Future<Void>> hold = leader.observers().holdOn(key);
+        Optional<Future<Void>> hold = leader.observers().holdOn(key, next);
         if (hold.isEmpty()) {
             return new AcceptRound(leader, this, next).start(reason);
         }
@@ -275,38 +285,6 @@ final class KeyQueue {
         executor.end();
         inFlight.forEach(caller -> leader.intake()
                 .respond(caller, caller.isRead() ? Rejected.notLeader(leaderHint) : new OperationOutcome.Unknown()));
-        waiting.takeAll().forEach(caller -> leader.intake().respond(caller, Rejected.notLeader(leaderHint)));
-    }
-
-    /** The operations that wait for the next batch. The list is allocated lazily, because most keys have none. */
-    private static final class Backlog {
-        private List<Caller> callers = List.of();
-
-        void add(Caller caller) {
-            if (callers.isEmpty()) {
-                callers = new ArrayList<>(2);
-            }
-            callers.add(caller);
-        }
-
-        boolean isEmpty() {
-            return callers.isEmpty();
-        }
-
-        /** Removes the oldest operations, up to {@code maxWrites} writes. */
-        List<Caller> take(int maxWrites) {
-            int writes = 0;
-            int taken = 0;
-            while (taken < callers.size() && writes < maxWrites) {
-                writes += callers.get(taken++).isRead() ? 0 : 1;
-            }
-            List<Caller> first = callers.subList(0, taken);
-            callers = taken == callers.size() ? List.of() : new ArrayList<>(callers.subList(taken, callers.size()));
-            return first;
-        }
-
-        List<Caller> takeAll() {
-            return take(Integer.MAX_VALUE);
-        }
+        waiting.takeAll(any -> true).forEach(caller -> leader.intake().respond(caller, Rejected.notLeader(leaderHint)));
     }
 }

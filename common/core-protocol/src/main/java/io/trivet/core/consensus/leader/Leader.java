@@ -2,6 +2,7 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.leader.TombstonePurge.SentKeyFilter;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
@@ -9,6 +10,9 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.PartitionConfig;
@@ -37,6 +41,7 @@ public final class Leader {
     private final Quiescence quiescence = new Quiescence(this);
     private final SentKeyFilter sentKeys = new SentKeyFilter();
     private final WriteObservers observers = new WriteObservers();
+    private final IntentResolver intents = new IntentResolver(this);
     private final Promise<Void> elected = Promise.promise();
     private final Promise<Ballot> ended = Promise.promise();
     private Phase phase = Phase.PREPARING;
@@ -74,6 +79,15 @@ public final class Leader {
 
     public Future<OperationResponse> execute(OperationRequest request) {
         return intake.submit(request);
+    }
+
+    /** Runs a read or a step for this worker itself, and waits for intents until the deadline. */
+    public Future<OperationOutcome> execute(Bytes key, Operation.Action action, long deadlineMillis) {
+        Operation operation = new Operation(OperationId.NONE, key, action, Precondition.NONE, 0, 0, OperationId.NONE);
+        return execute(new OperationRequest(partition, operation, false, false, deadlineMillis, 0))
+                .compose(response -> response.outcome().equals(Rejected.BLOCKED)
+                        ? execute(key, action, deadlineMillis)
+                        : Future.succeededFuture(response.outcome()));
     }
 
     /**
@@ -291,6 +305,10 @@ public final class Leader {
 
     OperationIntake intake() {
         return intake;
+    }
+
+    IntentResolver intents() {
+        return intents;
     }
 
     Quiescence quiescence() {

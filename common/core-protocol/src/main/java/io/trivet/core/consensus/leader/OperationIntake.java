@@ -47,8 +47,7 @@ final class OperationIntake {
         leader.lane().countOperation();
         if (leader.hasEnded()) {
             respond(caller, Rejected.because(Reason.NOT_LEADER));
-        } else if (pendingCount > leader.settings().limits().pendingOperations()
-                || leader.cache().hasNoRoomFor(request.operation().key())) {
+        } else if (isOverloadedFor(request.operation())) {
             respond(caller, Rejected.because(Reason.OVERLOADED));
         } else if (leader.isLeading()) {
             dispatch(caller);
@@ -56,6 +55,12 @@ final class OperationIntake {
             beforeElection.add(caller);
         }
         return promise.future();
+    }
+
+    /** Blocked operations must not shut out the steps that would unblock them. */
+    private boolean isOverloadedFor(Operation operation) {
+        int limit = leader.settings().limits().pendingOperations() * (IntentApplier.endsIntent(operation) ? 2 : 1);
+        return pendingCount > limit || leader.cache().hasNoRoomFor(operation.key());
     }
 
     /** Dispatches the operations that arrived during the election. */
@@ -142,6 +147,10 @@ final class OperationIntake {
 
         OperationRequest request() {
             return request;
+        }
+
+        Operation operation() {
+            return request.operation();
         }
 
         boolean isRead() {

@@ -64,7 +64,7 @@ final class TombstonePurge {
 
     /** All new keys of the partition would inherit such an id, and reject correct ids as too old. */
     private boolean hasIdFromTheFuture(Row tombstone) {
-        return tombstone.state().recent().newestId().timeMillis() > leader.wallClockMillis();
+        return tombstone.state().newestId().timeMillis() > leader.wallClockMillis();
     }
 
     private static Future<Void> postpone(String reason) {

@@ -6,9 +6,11 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionState;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
@@ -23,6 +25,7 @@ import java.util.function.Predicate;
  * hold back the replies until that row is chosen (F5).
  */
 public final class WriteBatchApplier {
+    private final ConsensusSettings settings;
     private final IdempotencyCheck idempotency;
     private final long wallClockMillis;
     private final Ballot ballot;
@@ -38,6 +41,7 @@ public final class WriteBatchApplier {
             long stepBefore,
             KeyState state,
             long fencingFloor) {
+        this.settings = settings;
         this.idempotency = new IdempotencyCheck(settings, wallClockMillis);
         this.wallClockMillis = wallClockMillis;
         this.ballot = ballot;
@@ -159,11 +163,15 @@ public final class WriteBatchApplier {
         if (!mayBeDuplicate) {
             return new OperationOutcome.Done(reply);
         }
-        // A recorded decline makes a new row, but changes neither the value, the ETag nor the version (R7, F14).
-        changes++;
-        // Restart a tombstone's grace period. Otherwise the recorded decline could be purged immediately (S2).
-        state = state.isPresent() ? state : state.withWrittenAt(wallClockMillis);
+        keepValue();
         return record(operation, reply);
+    }
+
+    /** Makes a new row, but changes neither the value, the ETag nor the version (R7, F14). */
+    private void keepValue() {
+        changes++;
+        // Restart a tombstone's grace period. Otherwise a recorded decline could be purged immediately (S2).
+        state = state.isPresent() ? state : state.withWrittenAt(wallClockMillis);
     }
 
     private OperationOutcome record(Operation operation, WriteReply reply) {
@@ -176,14 +184,18 @@ public final class WriteBatchApplier {
     }
 
     private void write(KeyState.Content content, long version, long expiresAt) {
-        // Each write gets its own ETag, although the batch produces only one row.
-        long step = stepBefore + changes + 1;
-        change(content, new RowStamp(ballot, step), version, expiresAt);
+        change(content, nextStamp(), version, expiresAt);
+    }
+
+    /** Each write gets its own ETag, although the batch produces only one row. */
+    RowStamp nextStamp() {
+        return new RowStamp(ballot, stepBefore + changes + 1);
     }
 
     private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt) {
         changes++;
-        state = new KeyState(content, etag, version, expiresAt, wallClockMillis, nextClock(), state.recent());
+        state = new KeyState(
+                content, etag, version, expiresAt, wallClockMillis, nextClock(), state.recent(), state.transactions());
     }
 
     private VectorClock nextClock() {
@@ -192,6 +204,40 @@ public final class WriteBatchApplier {
 
     private long expiry(long ttlMillis) {
         return ttlMillis == Operation.Action.NO_TTL ? KeyState.NEVER : wallClockMillis + ttlMillis;
+    }
+
+    /** Returns the state after the operations so far. It lacks the replies that this batch has recorded. */
+    public KeyState state() {
+        return state;
+    }
+
+    long wallClockMillis() {
+        return wallClockMillis;
+    }
+
+    IdempotencyCheck newIdempotencyCheck() {
+        return new IdempotencyCheck(settings, wallClockMillis);
+    }
+
+    Optional<RecentOperations.Entry> findRecorded(OperationId id) {
+        return idempotency.find(id, state.recent());
+    }
+
+    /** Returns a batch that computes an intent's next state. Only the anchor checks ids, so it remembers none. */
+    WriteBatchApplier tentative() {
+        return new WriteBatchApplier(
+                settings, wallClockMillis, ballot, stepBefore + changes, state.withoutRecentOperations(), fencingFloor);
+    }
+
+    void setTransactions(TransactionState transactions) {
+        state = state.withTransactions(transactions);
+        keepValue();
+    }
+
+    /** Takes over the result of a {@link #tentative} batch. */
+    void adopt(KeyState next) {
+        next.recent().operations().forEach(idempotency::record);
+        state = next.withRecentOperations(state.recent()).withTransactions(state.transactions());
     }
 
     public boolean hasChanges() {

@@ -18,7 +18,7 @@ public final class WriteObservers {
     /** Sees each row before and after its replication, and may delay it. */
     public interface Observer {
         /** The key's next row is not sent before the future succeeds. The observer must limit that time. */
-        Optional<Future<Void>> holdOn(Bytes key);
+        Optional<Future<Void>> holdOn(Bytes key, Row row);
 
         void onSent(Bytes key, Row row);
 
@@ -44,9 +44,9 @@ public final class WriteObservers {
     }
 
     /** A write waits for one observer only, so that their delays cannot add up. */
-    Optional<Future<Void>> holdOn(Bytes key) {
+    Optional<Future<Void>> holdOn(Bytes key, Row row) {
         for (Observer observer : observers) {
-            Optional<Future<Void>> hold = observer.holdOn(key);
+            Optional<Future<Void>> hold = observer.holdOn(key, row);
             if (hold.isPresent()) {
                 return hold;
             }

@@ -23,8 +23,11 @@ public interface ConsensusListener {
     /** The leader will base its reads and writes of the key on this row. Empty means that the key has no row. */
     default void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {}
 
-    /** A quorum has stored the row. */
+    /** A quorum has stored the row. A row that only changes an intent is left out, because no client can see it. */
     default void onChosen(int partition, Ballot ballot, Bytes key, Row row) {}
+
+    /** An intent has outlasted its patience, so its leader tries to end it. The gateway is slow or has died. */
+    default void onIntentOverdue(int partition) {}
 
     default void onVerified(int partition, Ballot ballot) {}
 

@@ -6,7 +6,13 @@ import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
 /** The outcome of one attempt to run an operation on a worker: completed, rejected or unknown. */
-public sealed interface OperationOutcome {
+public sealed interface OperationOutcome
+        permits OperationOutcome.Done,
+                OperationOutcome.Found,
+                OperationOutcome.TooLarge,
+                OperationOutcome.Rejected,
+                OperationOutcome.Unknown,
+                StepOutcome {
     /** The write was applied or declined. */
     record Done(WriteReply reply) implements OperationOutcome {}
 
@@ -24,6 +30,7 @@ public sealed interface OperationOutcome {
      */
     record Rejected(Reason reason, int leaderHint, OperationId newestId) implements OperationOutcome {
         public static final int NO_HINT = -1;
+        public static final Rejected BLOCKED = because(Reason.BLOCKED);
 
         public static Rejected because(Reason reason) {
             return new Rejected(reason, NO_HINT, OperationId.NONE);
@@ -53,6 +60,9 @@ public sealed interface OperationOutcome {
         /** The row has dropped ids at least as new as this one, so the operation may be a duplicate. */
         ID_TOO_OLD,
         /** The id is so far in the future that recording it would make all current ids too old. */
-        ID_FROM_THE_FUTURE
+        ID_FROM_THE_FUTURE,
+
+        /** A transaction has claimed the key. The leader has already waited, so the attempt can be repeated at once. */
+        BLOCKED
     }
 }

@@ -17,7 +17,20 @@ public record ReplicaEnvironment(
         Scheduler scheduler,
         LongSupplier random,
         ConsensusSettings settings,
-        ConsensusListener listener) {
+        ConsensusListener listener,
+        StepClient steps) {
+
+    /** For a node that leads no keys of clients. */
+    public ReplicaEnvironment(
+            int self,
+            long session,
+            ReplicaClient client,
+            Scheduler scheduler,
+            LongSupplier random,
+            ConsensusSettings settings,
+            ConsensusListener listener) {
+        this(self, session, client, scheduler, random, settings, listener, StepClient.NONE);
+    }
 
     /** False on a controller, which proposes rows but does not store them. */
     public boolean hasAcceptor() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Wraps a lane's storage and reports when it fails or stalls. A paused PostgreSQL hangs instead of failing, and its
@@ -21,10 +22,10 @@ public final class StallDetectingStorage implements ReplicaStorage {
         /** Called once, on the first failure. The lane must discard its state, reconnect and recover. */
         void onLost(Throwable cause);
 
-        /** No pending commit has completed for too long. The lane should resign. */
+        /** No pending commit, or no pending read of keys, has completed for too long. The lane should resign. */
         void onStalled();
 
-        /** A commit has completed after a stall. The lane may lead again. */
+        /** The storage answers again after a stall. The lane may lead again. */
         void onRecovered();
     }
 
@@ -32,10 +33,9 @@ public final class StallDetectingStorage implements ReplicaStorage {
     private final Scheduler scheduler;
     private final LongSupplier stallMillis;
     private final Listener listener;
-    private int pendingCommits;
-    private long lastProgressMillis;
-    private boolean checkScheduled;
-    private boolean stalled;
+    // Reads use another connection, so their progress says nothing about commits.
+    private final Progress commits = new Progress();
+    private final Progress reads = new Progress();
     private boolean lost;
 
     public StallDetectingStorage(
@@ -47,7 +47,7 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     public boolean isStalled() {
-        return stalled;
+        return commits.stalled || reads.stalled;
     }
 
     @Override
@@ -57,46 +57,13 @@ public final class StallDetectingStorage implements ReplicaStorage {
 
     @Override
     public Future<CommitResult> commit(Write write) {
-        if (pendingCommits++ == 0) {
-            lastProgressMillis = scheduler.nowMillis();
-            scheduleCheck();
-        }
-        return reportFailure(storage.commit(write)).onSuccess(committed -> {
-            pendingCommits--;
-            recordProgress();
-        });
+        return commits.watch(() -> storage.commit(write));
     }
 
-    private void recordProgress() {
-        lastProgressMillis = scheduler.nowMillis();
-        if (stalled) {
-            stalled = false;
-            listener.onRecovered();
-        }
-    }
-
-    private void scheduleCheck() {
-        if (!checkScheduled) {
-            checkScheduled = true;
-            scheduler.schedule(stallMillis.getAsLong(), this::checkForStall);
-        }
-    }
-
-    private void checkForStall() {
-        checkScheduled = false;
-        if (pendingCommits == 0 || lost) {
-            return;
-        }
-        if (!stalled && scheduler.nowMillis() - lastProgressMillis >= stallMillis.getAsLong()) {
-            stalled = true;
-            listener.onStalled();
-        }
-        scheduleCheck();
-    }
-
+    /** A verified leader learns keys from its own database alone, while the other replicas keep confirming it. */
     @Override
     public Future<List<Optional<Row>>> read(int partition, List<Bytes> keys) {
-        return reportFailure(storage.read(partition, keys));
+        return reads.watch(() -> storage.read(partition, keys));
     }
 
     @Override
@@ -141,5 +108,54 @@ public final class StallDetectingStorage implements ReplicaStorage {
                 listener.onLost(cause);
             }
         });
+    }
+
+    /** Watches the pending calls of one kind. */
+    private final class Progress {
+        private int pending;
+        private long lastProgressMillis;
+        private boolean checkScheduled;
+        private boolean stalled;
+
+        <T> Future<T> watch(Supplier<Future<T>> call) {
+            if (pending++ == 0) {
+                lastProgressMillis = scheduler.nowMillis();
+                scheduleCheck();
+            }
+            return reportFailure(call.get()).onSuccess(done -> onCompleted());
+        }
+
+        private void onCompleted() {
+            pending--;
+            lastProgressMillis = scheduler.nowMillis();
+            if (stalled) {
+                stalled = false;
+                if (!isStalled()) {
+                    listener.onRecovered();
+                }
+            }
+        }
+
+        private void scheduleCheck() {
+            if (!checkScheduled) {
+                checkScheduled = true;
+                scheduler.schedule(stallMillis.getAsLong(), this::checkForStall);
+            }
+        }
+
+        private void checkForStall() {
+            checkScheduled = false;
+            if (pending == 0 || lost) {
+                return;
+            }
+            if (scheduler.nowMillis() - lastProgressMillis >= stallMillis.getAsLong()) {
+                boolean known = isStalled();
+                stalled = true;
+                if (!known) {
+                    listener.onStalled();
+                }
+            }
+            scheduleCheck();
+        }
     }
 }

@@ -1,0 +1,151 @@
+package io.trivet.transport.message;
+
+import static io.trivet.core.data.ByteReader.malformed;
+import static io.trivet.core.data.ByteReader.require;
+
+import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepOutcome.Ended;
+import io.trivet.core.consensus.protocol.StepOutcome.Fate;
+import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
+import io.trivet.core.data.Decision;
+import io.trivet.core.data.IntentCodec;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.RowCodec;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.data.TransactionStep.Decide;
+import io.trivet.core.data.TransactionStep.Inspect;
+import io.trivet.core.data.TransactionStep.Query;
+import io.trivet.core.data.TransactionStep.Resolve;
+import io.trivet.core.data.TransactionStep.WriteIntent;
+import io.trivet.core.data.Verdict;
+import java.util.List;
+
+/** The part of {@link OperationCodec} that encodes the steps of transactions and their outcomes. */
+final class StepCodec {
+    private static final int WRITE_INTENT = 0;
+    private static final int INSPECT = 1;
+    private static final int DECIDE = 2;
+    private static final int RESOLVE = 3;
+    private static final int MIN_CONDITION_BYTES = 2;
+
+    private StepCodec() {}
+
+    static void writeStep(ByteWriter out, TransactionStep step) {
+        if (step instanceof WriteIntent claim) {
+            out.writeByte(WRITE_INTENT);
+            out.writeFixed(claim.attempt());
+            out.writeVarint(claim.patienceMillis());
+            out.writeOptional(claim.anchor(), IntentCodec::writeName);
+            out.writeOptional(claim.write(), OperationCodec::writeAction);
+            writeQuery(out, claim.query());
+        } else if (step instanceof Inspect inspect) {
+            out.writeByte(INSPECT);
+            writeQuery(out, inspect.query());
+            out.writeBoolean(inspect.holdsIntents());
+        } else if (step instanceof Decide decide) {
+            out.writeByte(DECIDE);
+            out.writeStamp(decide.intent());
+            out.writeOptional(decide.verdict(), StepCodec::writeVerdict);
+            out.writeList(decide.others(), IntentCodec::writeName);
+        } else if (step instanceof Resolve resolve) {
+            out.writeByte(RESOLVE);
+            out.writeStamp(resolve.intent());
+            out.writeBoolean(resolve.apply());
+        }
+    }
+
+    /** @param key the key of the operation, which its conditions do not repeat */
+    static TransactionStep readStep(ByteReader in, Bytes key) {
+        return switch (in.readByte()) {
+            case WRITE_INTENT ->
+                new WriteIntent(
+                        in.readFixedLong(),
+                        in.readVarint(Integer.MAX_VALUE),
+                        in.readOptional(IntentCodec::readName),
+                        in.readOptional(StepCodec::readWrite),
+                        readQuery(in, key));
+            case INSPECT -> new Inspect(readQuery(in, key), in.readBoolean());
+            case DECIDE ->
+                new Decide(in.readStamp(), in.readOptional(StepCodec::readVerdict), IntentCodec.readNames(in));
+            case RESOLVE -> new Resolve(in.readStamp(), in.readBoolean());
+            default -> throw malformed("unknown step of a transaction");
+        };
+    }
+
+    private static Operation.Action readWrite(ByteReader in) {
+        Operation.Action write = OperationCodec.readSingleAction(in, in.readByte());
+        require(!(write instanceof Operation.Action.Get), "an intent that writes a read");
+        return write;
+    }
+
+    private static void writeQuery(ByteWriter out, Query query) {
+        out.writeList(query.conditions(), (to, condition) -> {
+            to.writeBoolean(condition instanceof Condition.Held);
+            if (condition instanceof Condition.Held held) {
+                to.writeUuid(held.leaseId());
+            } else {
+                OperationCodec.writePrecondition(to, ((Condition.Matches) condition).precondition());
+            }
+        });
+        out.writeVarint(query.maxValueBytes() + 1L);
+    }
+
+    private static Query readQuery(ByteReader in, Bytes key) {
+        List<Condition> conditions = in.readList(
+                MIN_CONDITION_BYTES,
+                from -> from.readBoolean()
+                        ? new Condition.Held(key, from.readUuid())
+                        : new Condition.Matches(key, OperationCodec.readPrecondition(from)));
+        return new Query(conditions, in.readVarint(Integer.MAX_VALUE) - 1);
+    }
+
+    private static void writeVerdict(ByteWriter out, Verdict verdict) {
+        out.writeByte(verdict.kind().ordinal());
+        out.writeVarint(verdict.index());
+    }
+
+    private static Verdict readVerdict(ByteReader in) {
+        return new Verdict(readConstant(in, Verdict.Kind.values()), in.readVarint(Integer.MAX_VALUE));
+    }
+
+    private static <T> T readConstant(ByteReader in, T[] constants) {
+        return constants[in.readByte(constants.length - 1)];
+    }
+
+    static void writeOutcome(ByteWriter out, StepOutcome outcome) {
+        out.writeBoolean(outcome instanceof Observed);
+        if (outcome instanceof Observed observed) {
+            out.writeVarint(observed.fencingNumber());
+            out.writeVarint(observed.failedCondition() + 1L);
+            out.writeVarint(observed.size());
+            out.writeOptional(observed.row(), RowCodec::write);
+            out.writeStamp(observed.intent());
+            out.writeOptional(observed.reply(), OperationCodec::writeReply);
+        } else if (outcome instanceof Ended ended) {
+            out.writeByte(ended.fate().ordinal());
+            out.writeOptional(ended.decision(), (to, decision) -> {
+                to.writeStamp(decision.intent());
+                writeVerdict(to, decision.verdict());
+            });
+        }
+    }
+
+    static StepOutcome readOutcome(ByteReader in) {
+        if (in.readBoolean()) {
+            return new Observed(
+                    in.readVarint(),
+                    in.readVarint(Integer.MAX_VALUE) - 1,
+                    in.readVarint(Integer.MAX_VALUE),
+                    in.readOptional(RowCodec::read),
+                    in.readStamp(),
+                    in.readOptional(OperationCodec::readReply));
+        }
+        return new Ended(
+                readConstant(in, Fate.values()),
+                in.readOptional(from -> new Decision(from.readStamp(), readVerdict(from))));
+    }
+}

@@ -1,0 +1,95 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.core.consensus.leader.OperationIntake.Caller;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.data.Intent;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes the waiting operations of one key that may run now, and applies them in memory.
+ *
+ * <p>The order lets nothing starve on a key that transactions claim all the time. First come the steps that end the
+ * key's intent, then the single operations, and last the oldest transaction.
+ */
+final class KeyBatch {
+    private final OperationIntake intake;
+    private final WriteBatchApplier writes;
+    private final PurgeWatermark watermark;
+    private final List<Caller> callers = new ArrayList<>();
+    private KeyState stateForReads;
+
+    KeyBatch(Leader leader, ChosenRow before, PurgeWatermark watermark) {
+        this.intake = leader.intake();
+        this.writes = intake.newBatch(before.step(), before.state(watermark), watermark.fencingFloor());
+        this.watermark = watermark;
+        this.stateForReads = writes.state();
+    }
+
+    void takeFrom(Backlog waiting, int maxWrites) {
+        intent().ifPresent(intent -> apply(waiting.takeAll(operation -> !IntentApplier.blocks(intent, operation))));
+        if (intent().isPresent()) {
+            return;
+        }
+        writes.expireIfDue();
+        apply(waiting.take(maxWrites));
+        stateForReads = writes.state();
+        while (waiting.hasClaims() && intent().isEmpty()) {
+            apply(List.of(waiting.takeOldestClaim()));
+        }
+    }
+
+    private void apply(List<Caller> taken) {
+        for (Caller caller : intake.rejectOverdue(taken)) {
+            callers.add(caller);
+            if (!caller.isRead()) {
+                caller.setOutcome(apply(caller.request()));
+                respondIfRejected(caller);
+            }
+        }
+    }
+
+    private OperationOutcome apply(OperationRequest request) {
+        return request.operation().action() instanceof TransactionStep step
+                ? new IntentApplier(writes, watermark.newestId(), intake::isAnswered).apply(request.operation(), step)
+                : writes.apply(request.operation(), request.mayBeDuplicate());
+    }
+
+    /** Only a rejection is answered at once. A decline depends on the batch, which may never be chosen (F5). */
+    private void respondIfRejected(Caller caller) {
+        if (caller.outcome() instanceof Rejected rejected) {
+            intake.respond(caller, rejected);
+        }
+    }
+
+    List<Caller> callers() {
+        return callers;
+    }
+
+    /** Returns the intent that the key has after this batch. */
+    Optional<Intent> intent() {
+        return writes.state().intent();
+    }
+
+    /** Returns empty if the batch has changed nothing. */
+    Optional<Row> row() {
+        return writes.hasChanges() ? Optional.of(writes.toRow(intake::isAnswered)) : Optional.empty();
+    }
+
+    /** Call this once the row is chosen. Reads see the state before the next intent. */
+    void respond(Row chosen) {
+        long newestIdMillis = chosen.state().newestId().timeMillis();
+        for (Caller caller : callers) {
+            OperationOutcome outcome =
+                    caller.isRead() ? ChosenRow.found(chosen.stamp(), stateForReads) : caller.outcome();
+            intake.respond(caller, outcome, newestIdMillis);
+        }
+    }
+}

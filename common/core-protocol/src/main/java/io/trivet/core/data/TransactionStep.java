@@ -1,0 +1,57 @@
+package io.trivet.core.data;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A transaction's request to the leader of one key. Every step can be repeated. */
+public sealed interface TransactionStep extends Operation.Action {
+
+    /**
+     * The things that a transaction wants to know about the key.
+     *
+     * @param maxValueBytes a larger value is left out, and only its size is reported
+     */
+    record Query(List<Condition> conditions, int maxValueBytes) {
+        public static final int NO_VALUE = -1;
+        public static final Query NOTHING = new Query(List.of(), NO_VALUE);
+    }
+
+    /**
+     * Claims the key, and answers the query. See {@link Intent} for the other fields.
+     *
+     * @param write a put, delete or increment
+     */
+    record WriteIntent(
+            long attempt,
+            int patienceMillis,
+            Optional<Intent.Name> anchor,
+            Optional<Operation.Action> write,
+            Query query)
+            implements TransactionStep {}
+
+    /**
+     * Answers the query without claiming the key.
+     *
+     * @param holdsIntents whether other transactions may be waiting for this one
+     */
+    record Inspect(Query query, boolean holdsIntents) implements TransactionStep {}
+
+    /**
+     * Ends the attempt that has this intent at the anchor, unless it is already decided.
+     *
+     * @param verdict is empty for an abort, which the anchor does not remember
+     * @param others the intents that a commit applies
+     */
+    record Decide(RowStamp intent, Optional<Verdict> verdict, List<Intent.Name> others) implements TransactionStep {
+        public static Decide abort(RowStamp intent) {
+            return new Decide(intent, Optional.empty(), List.of());
+        }
+
+        public boolean isCommit() {
+            return verdict.filter(Verdict::isCommitted).isPresent();
+        }
+    }
+
+    /** Applies or drops this intent, if the key still has it. */
+    record Resolve(RowStamp intent, boolean apply) implements TransactionStep {}
+}

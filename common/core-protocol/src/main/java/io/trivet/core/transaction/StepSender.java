@@ -1,0 +1,107 @@
+package io.trivet.core.transaction;
+
+import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Sends the steps of one transaction through the gateway, all under one id and one deadline. */
+final class StepSender {
+    private final Gateway gateway;
+    private final TransactionRequest request;
+    private final long deadlineMillis;
+    private final boolean hasClientId;
+    private Optional<OperationId> id;
+
+    /** No leader has served a step. */
+    static final class UnservedException extends RuntimeException {
+        private final transient GatewayResult result;
+        private final boolean commit;
+
+        UnservedException(GatewayResult result, boolean commit) {
+            super(null, null, false, false);
+            this.result = result;
+            this.commit = commit;
+        }
+
+        GatewayResult result() {
+            return result;
+        }
+
+        /** Every other step only leaves an intent behind, which its leader will drop (T9). */
+        boolean mayHaveCommitted() {
+            return commit && result instanceof GatewayResult.Unknown;
+        }
+    }
+
+    StepSender(Gateway gateway, TransactionRequest request) {
+        this.gateway = gateway;
+        this.request = request;
+        this.deadlineMillis = gateway.nowMillis() + request.timeoutMillis();
+        this.id = request.id().filter(any -> !request.isReadOnly());
+        this.hasClientId = id.isPresent();
+    }
+
+    /** Fails with an {@link UnservedException}. Without a client's id, the first answered step gives the id. */
+    Future<GatewayResult> send(Bytes key, TransactionStep step) {
+        GatewayRequest operation = new GatewayRequest(
+                key,
+                step,
+                Precondition.NONE,
+                request.fingerprint(),
+                Math.max(1, deadlineMillis - gateway.nowMillis()),
+                id);
+        boolean commit = step instanceof TransactionStep.Decide decide && decide.isCommit();
+        return gateway.submit(operation).compose(result -> {
+            if (!(result instanceof GatewayResult.Served)) {
+                return Future.failedFuture(new UnservedException(result, commit));
+            }
+            if (operation.id().isEmpty()) {
+                id = Optional.of(result.id());
+            }
+            return Future.succeededFuture(result);
+        });
+    }
+
+    /** Sends a step to each key in parallel. */
+    Future<Map<Bytes, Observed>> observe(List<Bytes> keys, Function<Bytes, TransactionStep> step) {
+        Map<Bytes, Observed> seen = new HashMap<>();
+        return Future.all(keys.stream()
+                        .map(key -> send(key, step.apply(key))
+                                .map(result -> seen.put(key, outcome(result, Observed.class))))
+                        .toList())
+                .map(seen);
+    }
+
+    static <T extends StepOutcome> T outcome(GatewayResult result, Class<T> type) {
+        return type.cast(((GatewayResult.Stepped) result).outcome());
+    }
+
+    OperationId id() {
+        return id.orElseThrow();
+    }
+
+    boolean hasClientId() {
+        return hasClientId;
+    }
+
+    /** Call this only while no commit can have arrived. */
+    void dropOwnId() {
+        id = id.filter(any -> hasClientId);
+    }
+
+    boolean hasTimeLeft() {
+        return gateway.nowMillis() < deadlineMillis;
+    }
+}

@@ -1,0 +1,171 @@
+package io.trivet.core.transaction;
+
+import io.trivet.core.consensus.protocol.StepOutcome.Ended;
+import io.trivet.core.consensus.protocol.StepOutcome.Fate;
+import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Decision;
+import io.trivet.core.data.Intent;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.data.TransactionStep.Decide;
+import io.trivet.core.data.TransactionStep.Inspect;
+import io.trivet.core.data.TransactionStep.Query;
+import io.trivet.core.data.TransactionStep.Resolve;
+import io.trivet.core.data.TransactionStep.WriteIntent;
+import io.trivet.core.data.Verdict;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.routing.GatewayResult;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs the four steps of a transaction once.
+ *
+ * <ol>
+ *   <li>Write the anchor's intent.
+ *   <li>Write the other intents, and read the remaining keys.
+ *   <li>Read the remaining keys again.
+ *   <li>Send the verdict to the anchor, whose leader then applies the intents.
+ * </ol>
+ *
+ * <p>The transaction takes effect between steps 2 and 3. At that moment, all intents exist and all reads are valid.
+ */
+final class TransactionAttempt {
+    private final TransactionPlan plan;
+    private final StepSender steps;
+    private final Options options;
+    private final List<Bytes> claimed;
+    private final List<Bytes> inspected;
+    private final Map<Bytes, Observed> seen = new HashMap<>();
+    private boolean readsChanged;
+
+    /**
+     * @param number counts the attempts from 1
+     * @param nonce a random number; see {@link Intent#attempt}
+     * @param claimsAllKeys whether keys that are only read get intents too
+     */
+    record Options(int number, long nonce, int patienceMillis, boolean claimsAllKeys) {}
+
+    TransactionAttempt(TransactionPlan plan, StepSender steps, Options options) {
+        this.plan = plan;
+        this.steps = steps;
+        this.options = options;
+        this.claimed = new ArrayList<>(plan.writtenKeys());
+        this.inspected = new ArrayList<>();
+        (options.claimsAllKeys ? claimed : inspected).addAll(plan.unwrittenKeys());
+    }
+
+    /** Returns empty if this attempt has certainly changed nothing, and another one should follow. */
+    Future<Optional<TransactionResult>> run() {
+        if (claimed.isEmpty()) {
+            return observeOtherKeys(Optional.empty()).map(verdict -> verdict.map(this::result));
+        }
+        Bytes anchor = claimed.get(0);
+        return steps.send(anchor, writeIntent(anchor, Optional.empty())).compose(first -> {
+            if (first instanceof GatewayResult.Done earlier) {
+                return replay(earlier.reply()).map(Optional::of);
+            }
+            seen.put(anchor, StepSender.outcome(first, Observed.class));
+            // The other intents name the anchor's intent, so they cannot exist before it is chosen (T3).
+            return observeOtherKeys(Optional.of(nameAt(anchor))).compose(this::decide);
+        });
+    }
+
+    /** Whether a key without an intent has changed between its two reads. */
+    boolean haveReadsChanged() {
+        return readsChanged;
+    }
+
+    private TransactionStep writeIntent(Bytes key, Optional<Intent.Name> anchor) {
+        return new WriteIntent(options.nonce, options.patienceMillis, anchor, plan.write(key), plan.query(key));
+    }
+
+    private Intent.Name nameAt(Bytes key) {
+        return new Intent.Name(key, seen.get(key).intent());
+    }
+
+    private List<Bytes> otherClaimedKeys() {
+        return claimed.subList(Math.min(1, claimed.size()), claimed.size());
+    }
+
+    /** Steps 2 and 3. A single key needs no first read, because the transaction can take effect at its only read. */
+    private Future<Optional<Verdict>> observeOtherKeys(Optional<Intent.Name> anchor) {
+        Future<Map<Bytes, Observed>> intents = steps.observe(otherClaimedKeys(), key -> writeIntent(key, anchor));
+        Future<Map<Bytes, Observed>> first = steps.observe(
+                inspected.size() > 1 ? inspected : List.of(), key -> new Inspect(Query.NOTHING, anchor.isPresent()));
+        return Future.all(intents, first)
+                .compose(both -> steps.observe(inspected, key -> new Inspect(plan.query(key), anchor.isPresent())))
+                .map(second -> {
+                    seen.putAll(intents.result());
+                    seen.putAll(second);
+                    readsChanged = first.result().keySet().stream()
+                            .anyMatch(key -> isChanged(first.result().get(key), second.get(key)));
+                    return readsChanged ? Optional.empty() : plan.verdict(seen);
+                });
+    }
+
+    /** ETags would miss a key that is created and deleted between the reads (T7). */
+    private static boolean isChanged(Observed first, Observed second) {
+        return first.fencingNumber() != second.fencingNumber();
+    }
+
+    /** Step 4. A transaction without writes aborts. If that removes its anchor, all its intents were still there. */
+    private Future<Optional<TransactionResult>> decide(Optional<Verdict> verdict) {
+        Intent.Name anchor = nameAt(claimed.get(0));
+        List<Intent.Name> others = otherClaimedKeys().stream().map(this::nameAt).toList();
+        boolean writes = plan.write(anchor.key()).isPresent();
+        Decide decide = writes ? new Decide(anchor.stamp(), verdict, others) : Decide.abort(anchor.stamp());
+        return steps.send(anchor.key(), decide).map(answer -> {
+            Ended ended = StepSender.outcome(answer, Ended.class);
+            if (ended.fate() != Fate.COMMITTING) {
+                // If this fails, the leaders drop the intents after their patience.
+                others.forEach(other -> steps.send(other.key(), new Resolve(other.stamp(), false)));
+            }
+            if (ended.fate() == Fate.FORGOTTEN && decide.isCommit()) {
+                return Optional.of(new TransactionResult.Undecided(new GatewayResult.Unknown(steps.id())));
+            }
+            // The decision of another attempt does not confirm what this attempt has seen (T9).
+            boolean confirmed = ended.fate() == Fate.REMOVED
+                    || writes
+                            && ended.decision()
+                                    .filter(own -> own.intent().equals(anchor.stamp()))
+                                    .isPresent();
+            return verdict.filter(any -> confirmed).map(this::result);
+        });
+    }
+
+    private TransactionResult result(Verdict verdict) {
+        Map<Bytes, Row> reads = new HashMap<>();
+        if (verdict.kind() != Verdict.Kind.RESULT_TOO_LARGE) {
+            seen.forEach((key, observed) -> observed.row().ifPresent(row -> reads.put(key, row)));
+        }
+        return new TransactionResult.Decided(steps.id(), verdict, reads, replies(verdict), false, options.number);
+    }
+
+    private Map<Bytes, WriteReply> replies(Verdict verdict) {
+        Map<Bytes, WriteReply> replies = new HashMap<>();
+        for (Bytes key : verdict.isCommitted() ? plan.writtenKeys() : List.<Bytes>of()) {
+            Optional.ofNullable(seen.get(key)).flatMap(Observed::reply).ifPresent(reply -> replies.put(key, reply));
+        }
+        return replies;
+    }
+
+    /** The verdict is certain, so a key that does not answer only leaves its result out. */
+    private Future<TransactionResult> replay(WriteReply recorded) {
+        if (recorded.kind() == WriteReply.Kind.ANOTHER_REQUEST) {
+            return Future.succeededFuture(new TransactionResult.IdReused(steps.id()));
+        }
+        Verdict verdict = Decision.of(recorded).verdict();
+        return steps.observe(
+                        verdict.isCommitted() ? plan.writtenKeys() : List.of(),
+                        key -> new Inspect(Query.NOTHING, false))
+                .onSuccess(seen::putAll)
+                .transform(any -> Future.succeededFuture(new TransactionResult.Decided(
+                        steps.id(), verdict, Map.of(), replies(verdict), true, options.number)));
+    }
+}
