@@ -45,6 +45,11 @@ final class SimulateOptions {
             description = "Add backups and restores. This changes the histories and selects their mutants.")
     boolean backups;
 
+    @Option(
+            names = "--transactions",
+            description = "Add transactions and backups. This changes the histories and selects their mutants.")
+    boolean transactions;
+
     @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
     private boolean quick;
 
@@ -74,7 +79,9 @@ final class SimulateOptions {
 
     /** Returns the mutants whose names contain the text of {@code --mutant}, or all of them. */
     List<Mutant> mutants() {
-        List<Mutant> candidates = backups ? Mutants.backup() : watch ? Mutants.watch() : Mutants.protocol();
+        List<Mutant> candidates = transactions
+                ? Mutants.transactions()
+                : backups ? Mutants.backup() : watch ? Mutants.watch() : Mutants.protocol();
         return candidates.stream()
                 .filter(candidate -> candidate.name().contains(mutant.orElse("")))
                 .filter(candidate -> !quick || candidate.maxSeeds() <= QUICK_SEEDS)
@@ -82,11 +89,12 @@ final class SimulateOptions {
     }
 
     RunOptions runOptions() {
-        return new RunOptions(operations, watch, backups, false, false);
+        return new RunOptions(operations, watch, backups || transactions, transactions, false, false);
     }
 
     String replayCommand(long seed) {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
-        return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "");
+        return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "")
+                + (transactions ? " --transactions" : "");
     }
 }

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
@@ -11,12 +12,14 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Checks the protocol's safety invariants after every event, and records the first violation. Unlike any node, this
@@ -45,10 +48,23 @@ public final class Invariants {
     private final Map<Integer, Map<Integer, PartitionConfig>> configsByWorker = new HashMap<>();
     private final Map<Integer, Set<Ballot>> elected = new HashMap<>();
     private final Map<Long, ClusterMap> maps = new HashMap<>();
+    private BiFunction<Bytes, Row, Optional<String>> chosenRowCheck = (key, row) -> Optional.empty();
     private Optional<String> violation = Optional.empty();
 
     public Optional<String> violation() {
         return violation;
+    }
+
+    /** The check sees every chosen row of a client's key, and returns a violation if it finds one. */
+    void onChosenRow(BiFunction<Bytes, Row, Optional<String>> check) {
+        chosenRowCheck = check;
+    }
+
+    /** Returns one of the intents that the newest chosen rows have. */
+    Optional<Intent> anyIntent() {
+        return newestChosen.values().stream()
+                .flatMap(row -> row.state().intent().stream())
+                .min(Comparator.comparing(Intent::stamp));
     }
 
     void report(String message) {
@@ -147,6 +163,9 @@ public final class Invariants {
     }
 
     private void recordChosen(Register register, Row row) {
+        if (register.partition != ClusterMap.MAP_PARTITION && !register.key.equals(PurgeWatermark.KEY)) {
+            chosenRowCheck.apply(register.key, row).ifPresent(this::report);
+        }
         if (!isPurged(register, row)) {
             newestChosen.merge(register, row, (a, b) -> b.stamp().isAbove(a.stamp()) ? b : a);
         }

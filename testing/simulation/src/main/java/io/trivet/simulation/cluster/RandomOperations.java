@@ -63,7 +63,7 @@ final class RandomOperations {
         return new Choice(key, action, Precondition.ifMatch(etag));
     }
 
-    private static Operation.Action put(SeededRandom random, SimCluster cluster) {
+    static Operation.Action put(SeededRandom random, SimCluster cluster) {
         boolean expires = cluster.profile().load().expiry() && random.oneIn(3);
         long ttl = expires ? random.between(30, 600) : Operation.Action.NO_TTL;
         return new Operation.Action.Put(Bytes.utf8(Long.toString(cluster.nextValue())), "text/plain", ttl);

@@ -32,11 +32,17 @@ final class ReplicaConvergence {
             nextComparisonAt = cluster.time().now() + COMPARE_INTERVAL_MILLIS;
             difference = compare();
         }
-        if (difference.isPresent() && cluster.time().now() >= nextElectionAt) {
+        if (difference.isPresent()) {
+            electMissingLeaders();
+        }
+        return difference.isEmpty();
+    }
+
+    void electMissingLeaders() {
+        if (cluster.time().now() >= nextElectionAt) {
             nextElectionAt = cluster.time().now() + ELECTION_INTERVAL_MILLIS;
             electMissingLeaders(newestMap());
         }
-        return difference.isEmpty();
     }
 
     private void electMissingLeaders(ClusterMap map) {

@@ -25,6 +25,9 @@ public final class RunCounters {
     public long resumed;
     public long resets;
     public long backups;
+    public long transactions;
+    public long committed;
+    public long replayed;
 
     public void add(RunCounters other) {
         runs += other.runs;
@@ -50,6 +53,9 @@ public final class RunCounters {
         resumed += other.resumed;
         resets += other.resets;
         backups += other.backups;
+        transactions += other.transactions;
+        committed += other.committed;
+        replayed += other.replayed;
     }
 
     @Override
@@ -61,6 +67,10 @@ public final class RunCounters {
                 + verified
                 + ", configs " + configs + ", synced " + synced + ", wipes " + wipes + ", maps " + maps
                 + ", lanes lost " + lanesLost + ", restored " + restored + ", events " + events
+                + (transactions == 0
+                        ? ""
+                        : ", transactions " + transactions + " (committed " + committed + ", replayed " + replayed
+                                + ")")
                 + (backups == 0 ? "" : ", backups " + backups)
                 + (watchEvents == 0
                         ? ""

@@ -6,23 +6,29 @@ package io.trivet.simulation.cluster;
  * @param operations the number of client operations; the same seed gives a different history for each number
  * @param watched whether to add watch clients, which also changes the history
  * @param backedUp whether to add backups and restores, which also changes the history
+ * @param transactions whether every second client runs transactions
  */
-public record RunOptions(int operations, boolean watched, boolean backedUp, boolean traced, boolean digested) {
-    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false);
+public record RunOptions(
+        int operations, boolean watched, boolean backedUp, boolean transactions, boolean traced, boolean digested) {
+    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, backedUp, traced, digested);
+        return new RunOptions(operations, true, backedUp, transactions, traced, digested);
     }
 
     public RunOptions withBackups() {
-        return new RunOptions(operations, watched, true, traced, digested);
+        return new RunOptions(operations, watched, true, transactions, traced, digested);
+    }
+
+    public RunOptions withTransactions() {
+        return new RunOptions(operations, watched, backedUp, true, traced, digested);
     }
 
     public RunOptions withTrace() {
-        return new RunOptions(operations, watched, backedUp, true, digested);
+        return new RunOptions(operations, watched, backedUp, transactions, true, digested);
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, backedUp, traced, true);
+        return new RunOptions(operations, watched, backedUp, transactions, traced, true);
     }
 }

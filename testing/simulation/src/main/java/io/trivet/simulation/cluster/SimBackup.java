@@ -14,6 +14,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
+import io.trivet.simulation.history.BackupCut;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
 import io.vertx.core.Future;
@@ -22,6 +23,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -51,7 +54,7 @@ final class SimBackup implements BackupTransport, BackupSink {
 
     Future<BackupDriver.Result> run(SeededRandom random) {
         UUID id = new UUID(0, random.nextLong());
-        Bytes prefix = random.oneIn(6) ? cluster.key(0) : Bytes.EMPTY;
+        Bytes prefix = random.oneIn(6) ? cluster.key(cluster.transactions().isPresent() ? 1 : 0) : Bytes.EMPTY;
         return new BackupDriver(id, prefix, map.partitions().size(), this, this, time, settings)
                 .run()
                 .onSuccess(result -> addToHistory(prefix, result.momentMillis()))
@@ -71,6 +74,7 @@ final class SimBackup implements BackupTransport, BackupSink {
     private void addToHistory(Bytes prefix, long wallClockMillis) {
         long micros = (wallClockMillis - time.wallClockMillis() + cluster.time().now()) * 1_000;
         cluster.counters().backups++;
+        SortedMap<Bytes, CallResult> reads = new TreeMap<>();
         for (int number = 0; number < cluster.profile().shape().keys(); number++) {
             Bytes key = cluster.key(number);
             Optional<ListedKey> saved = updated.getOrDefault(key, Optional.ofNullable(copied.get(key)));
@@ -78,14 +82,23 @@ final class SimBackup implements BackupTransport, BackupSink {
             if (!key.startsWith(prefix)) {
                 saved.ifPresent(item -> cluster.invariants().report("a backup of " + prefix + " contains " + key));
             } else if (saved.isEmpty() || saved.get().expiresAt() > wallClockMillis + EXPIRY_MARGIN_MILLIS) {
-                CallResult read = saved.map(
-                                item -> CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()))
-                        .orElse(CallResult.ABSENT);
-                CallHistory history = cluster.history();
-                int call = history.begin(key, OperationId.NONE, new Operation.Action.Get(), Precondition.NONE, micros);
-                history.finish(call, read, micros + 999);
+                reads.put(
+                        key,
+                        saved.map(item -> CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()))
+                                .orElse(CallResult.ABSENT));
             }
         }
+        if (cluster.transactions().isPresent()) {
+            // A transaction can take effect before the moment and commit after it. So a backup is not a read of all
+            // keys.
+            cluster.transactions().get().addBackup(new BackupCut(micros, micros + 999, reads));
+            return;
+        }
+        CallHistory history = cluster.history();
+        reads.forEach((key, read) -> history.finish(
+                history.begin(key, OperationId.NONE, new Operation.Action.Get(), Precondition.NONE, micros),
+                read,
+                micros + 999));
     }
 
     @Override

@@ -36,6 +36,7 @@ final class SimCluster {
 
     private final Optional<WatchWorkload> watchWorkload;
     private final Optional<BackupWorkload> backupWorkload;
+    private final Optional<TransactionHistory> transactions;
     private final SimNetwork network;
     private final SimLatency latency;
     private final RunTrace trace;
@@ -55,7 +56,7 @@ final class SimCluster {
     SimCluster(
             SeededRandom random,
             RunProfile profile,
-            boolean traced,
+            RunOptions options,
             Optional<WatchWorkload> watchWorkload,
             Optional<BackupWorkload> backupWorkload) {
 
@@ -64,7 +65,10 @@ final class SimCluster {
 
         this.watchWorkload = watchWorkload;
         this.backupWorkload = backupWorkload;
-        this.trace = new RunTrace(time, traced);
+        this.trace = new RunTrace(time, options.traced());
+        this.transactions = options.transactions() ? Optional.of(new TransactionHistory()) : Optional.empty();
+        transactions.ifPresent(history ->
+                invariants.onChosenRow((key, row) -> history.applied().onChosen(key, row)));
         this.network = new SimNetwork(time, random.fork(), profile.network());
         this.latencyRandom = random.fork();
         this.latency =
@@ -219,7 +223,7 @@ final class SimCluster {
     }
 
     /** Each event counts as one microsecond, so the history keeps the order of events within a millisecond. */
-    private long nowMicros() {
+    long nowMicros() {
         return time.now() * 1_000 + Math.min(999, time.executedNow());
     }
 
@@ -262,6 +266,10 @@ final class SimCluster {
 
     Optional<BackupWorkload> backupWorkload() {
         return backupWorkload;
+    }
+
+    Optional<TransactionHistory> transactions() {
+        return transactions;
     }
 
     VirtualTime time() {

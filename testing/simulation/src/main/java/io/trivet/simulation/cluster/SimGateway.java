@@ -1,13 +1,13 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.consensus.protocol.OperationRequest;
-import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.transaction.TransactionDriver;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionResult;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs the real {@link Gateway} on the simulated network. */
-final class SimGateway implements WorkerClient {
+final class SimGateway {
     private final SimCluster cluster;
     private final int address;
     private final SimWallClock clock;
@@ -35,12 +35,7 @@ final class SimGateway implements WorkerClient {
 
     void start() {
         time = new SimScheduler(cluster.time(), cluster.random().below(1_000), clock);
-        gateway = new Gateway(
-                cluster.random().below(Integer.MAX_VALUE),
-                cluster.profile().gateway(),
-                time,
-                cluster.random()::nextLong,
-                this);
+        gateway = new SimWorkerClient(cluster, address, toString(), time).newGateway();
         leaders = new KnownLeaders(time);
         map.ifPresent(gateway::updateMap);
         hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, this));
@@ -59,48 +54,11 @@ final class SimGateway implements WorkerClient {
         return result.future();
     }
 
-    @Override
-    public Future<OperationResponse> send(int worker, OperationRequest request) {
-        Promise<OperationResponse> promise = Promise.promise();
-        SimScheduler sender = time;
-        long remainingMillis = request.deadlineMillis() - time.nowMillis();
-        cluster.trace().add(() -> this + " sends to w" + worker + " " + request);
-        cluster.digest().addOperationRequest(address, worker, request);
-        cluster.network()
-                .sendAtMostOnce(
-                        address,
-                        worker,
-                        () -> cluster.worker(worker).deliver(process -> {
-                            OperationRequest arrived = new OperationRequest(
-                                    request.partition(),
-                                    request.operation(),
-                                    request.mayBeDuplicate(),
-                                    request.failover(),
-                                    process.time().nowMillis() + remainingMillis,
-                                    request.mapVersion());
-                            process.execute(arrived)
-                                    .onSuccess(response ->
-                                            cluster.digest().addOperationResponse(worker, address, response))
-                                    .onSuccess(response -> cluster.trace()
-                                            .add(() -> this + " gets a response for "
-                                                    + request.operation().key() + " from w" + worker + " " + response))
-                                    .onSuccess(response -> cluster.network()
-                                            .send(
-                                                    worker,
-                                                    address,
-                                                    () -> sender.deliver(() -> promise.tryComplete(response))));
-                        }));
-        return promise.future();
-    }
-
-    @Override
-    public Future<ClusterMap> fetchNewestMap() {
-        Promise<ClusterMap> promise = Promise.promise();
-        SimScheduler caller = time;
-        SimWorker worker = cluster.random().pick(cluster.workers());
-        cluster.call(address, worker.number(), time, process -> Future.succeededFuture(process.map()))
-                .onSuccess(found -> found.ifPresent(newest -> caller.deliver(() -> promise.tryComplete(newest))));
-        return promise.future();
+    Future<TransactionResult> submit(TransactionRequest transaction) {
+        Promise<TransactionResult> result = Promise.promise();
+        Gateway current = gateway;
+        time.deliver(() -> TransactionDriver.run(current, transaction).onComplete(result));
+        return result.future();
     }
 
     void onMap(ClusterMap newest) {

@@ -10,10 +10,14 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.StepOutcome;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeFeed;
@@ -39,6 +43,7 @@ final class SimLane implements StallDetectingStorage.Listener {
     private final Optional<LaneBackups> backups;
     private SimStore store;
     private Optional<LaneReplicas> replicas = Optional.empty();
+    private Optional<Gateway> gateway = Optional.empty();
     private boolean stalled;
 
     SimLane(SimCluster cluster, SimWorkerProcess process, int index) {
@@ -83,12 +88,22 @@ final class SimLane implements StallDetectingStorage.Listener {
                 process.time(),
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
-                newListener());
+                newListener(),
+                this::sendStep);
         stalled = false;
         LaneReplicas.open(environment, watched, this::isOwn).onSuccess(opened -> {
             replicas = Optional.of(opened);
             applyMap();
         });
+    }
+
+    /** The gateway draws a random number, so only runs with transactions create it. */
+    private Future<StepOutcome> sendStep(Bytes key, TransactionStep step) {
+        gateway = gateway.or(() -> Optional.of(new SimWorkerClient(
+                        cluster, process.node().number(), process.node().toString(), process.time())
+                .newGateway()));
+        process.map().ifPresent(gateway.get()::updateMap);
+        return gateway.get().sendStep(key, step);
     }
 
     private SimulationListener newListener() {

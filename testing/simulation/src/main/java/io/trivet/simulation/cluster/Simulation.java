@@ -32,7 +32,7 @@ public final class Simulation {
                 options.watched() ? Optional.of(new WatchWorkload(new SeededRandom(~seed))) : Optional.empty();
         Optional<BackupWorkload> backups =
                 options.backedUp() ? Optional.of(new BackupWorkload(new SeededRandom(-seed))) : Optional.empty();
-        this.cluster = new SimCluster(world, profile, options.traced(), watchWorkload, backups);
+        this.cluster = new SimCluster(world, profile, options, watchWorkload, backups);
         this.nemesis = new SimNemesis(cluster, random.fork());
     }
 
@@ -78,13 +78,20 @@ public final class Simulation {
         cluster.backupWorkload().ifPresent(present -> present.start(cluster));
         int clients = profile.load().clients();
         for (int i = 0; i < clients; i++) {
-            new SimClient(cluster, random.fork(), profile.load().operations() / clients).start();
+            int operations = profile.load().operations() / clients;
+            if (cluster.transactions().isPresent() && i % 2 == 0) {
+                // A transaction is as much work as several single operations.
+                new SimTransactionClient(cluster, random.fork(), operations / 2).start();
+            } else {
+                new SimClient(cluster, random.fork(), operations).start();
+            }
         }
         runUntil(MAX_RUN_MILLIS, cluster::areClientsDone);
         nemesis.stop();
         runUntil(cluster.time().now() + SETTLE_MILLIS, () -> false);
         return cluster.invariants()
                 .violation()
+                .or(this::checkIntentsEnd)
                 .or(this::checkKeysReadable)
                 .or(this::checkWatchersConverge)
                 .or(this::checkBackupCompletes)
@@ -100,6 +107,23 @@ public final class Simulation {
                 && cluster.time().step()) {
             // Each step runs one event.
         }
+    }
+
+    /** This check comes before the final reads, because a read would make a leader notice a forgotten intent. */
+    private Optional<String> checkIntentsEnd() {
+        if (cluster.transactions().isEmpty()) {
+            return Optional.empty();
+        }
+        ReplicaConvergence convergence = new ReplicaConvergence(cluster);
+        runUntil(cluster.time().now() + 20_000, () -> {
+            convergence.electMissingLeaders();
+            return cluster.invariants().anyIntent().isEmpty();
+        });
+        return cluster.invariants()
+                .violation()
+                .or(() -> cluster.invariants()
+                        .anyIntent()
+                        .map(intent -> "stuck: an intent remains after healing: " + intent));
     }
 
     /** After healing, every key must be readable at every gateway. These reads become part of the history. */
@@ -143,6 +167,11 @@ public final class Simulation {
     }
 
     private Optional<String> checkLinearizability() {
+        if (cluster.transactions().isPresent()) {
+            return checkIntentsEnd()
+                    .or(() ->
+                            cluster.transactions().get().check(cluster.history().calls()));
+        }
         CheckerLimits limits = CheckerLimits.DEFAULT.withSkew(60).withUnit(TimeUnit.MICROSECONDS);
         return Linearizability.check(cluster.history().calls(), limits).map(HistoryViolation::toString);
     }

@@ -23,10 +23,10 @@ final class BackupMutants {
             Mutant.of(
                     "B2: a key is noted only when its row is chosen",
                     RARE,
-                    in("BackupSession").remove("note(key, row.state().content().length());")),
+                    in("BackupSession").remove("note(key, row.state().variableBytes());")),
             Mutant.of(
                     "B2: a key is noted only when its row is sent",
-                    in("BackupSession").remove("note(key, chosen.state().content().length());")),
+                    in("BackupSession").remove("note(key, chosen.state().variableBytes());")),
             Mutant.of(
                     "B3: the start does not note dirty keys",
                     in("BackupSession").remove("leader.cache().dirtyKeys().forEach(this::noteDirty);")),

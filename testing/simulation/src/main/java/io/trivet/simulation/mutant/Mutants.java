@@ -27,6 +27,11 @@ public final class Mutants {
         return BackupMutants.ALL;
     }
 
+    /** Returns the mutants that only runs with transactions and backups can catch. */
+    public static List<Mutant> transactions() {
+        return TransactionMutants.ALL;
+    }
+
     public static Mutant named(String name) {
         return all().filter(mutant -> mutant.name().equals(name))
                 .findAny()
@@ -34,6 +39,6 @@ public final class Mutants {
     }
 
     static Stream<Mutant> all() {
-        return Stream.of(protocol(), watch(), backup()).flatMap(List::stream);
+        return Stream.of(protocol(), watch(), backup(), transactions()).flatMap(List::stream);
     }
 }
