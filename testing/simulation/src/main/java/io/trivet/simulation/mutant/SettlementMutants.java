@@ -17,7 +17,7 @@ final class SettlementMutants {
                     "a new leader settles rows without a comparison",
                     in("AntiEntropy").replace("leader.env().hasAcceptor() &&", "false &&")),
             Mutant.of(
-                    "T1: a comparison also counts for later ballots",
+                    "R16: a comparison also counts for later ballots",
                     Scenario.SETTLED_ORPHAN,
                     in("Leader").remove("missedWrites.requireAllComparisons();")),
             Mutant.of(

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>Every write that had started by then ends, or is recorded in {@link MissedWrites}.
- *   <li>Afterwards, {@link AntiEntropy} brings every replica up to date, also with the rows of earlier ballots (T1).
+ *   <li>Afterwards, {@link AntiEntropy} brings every replica up to date, also with the rows of earlier ballots (R16).
  * </ol>
  */
 final class Settlement {
