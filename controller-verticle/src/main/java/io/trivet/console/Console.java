@@ -3,7 +3,6 @@ package io.trivet.console;
 import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayRequest;
-import io.trivet.core.routing.GatewayResult;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -98,7 +97,7 @@ public final class Console {
         return Future.succeededFuture(ApiResponse.stream("text/event-stream", updates.newStream(request.caller())));
     }
 
-    private void recordTraffic(GatewayRequest operation, GatewayResult result) {
+    private void recordTraffic(GatewayRequest operation) {
         cluster.map()
                 .ifPresent(map -> updates.recordTraffic(
                         cluster.self().node().name(),

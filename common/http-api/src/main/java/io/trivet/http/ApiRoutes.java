@@ -38,6 +38,7 @@ import io.trivet.http.server.Route.Kind;
 import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
+import io.trivet.http.transaction.TransactionEndpoint;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -62,6 +63,7 @@ final class ApiRoutes {
     private final LockEndpoints locks;
     private final AcksAllWaiter replication;
     private final JsonParserThread parser;
+    private final TransactionEndpoint transactions;
     private final ApiRouter router;
 
     ApiRoutes(
@@ -84,6 +86,7 @@ final class ApiRoutes {
         this.locks = new LockEndpoints(service, watchService, scheduler, shared.lockWaiters);
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
+        this.transactions = new TransactionEndpoint(service, backend.transactions(), parser, shared.transactions);
     }
 
     void addAll(byte[] openApi) {
@@ -128,6 +131,7 @@ final class ApiRoutes {
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");
         data(GET, "/v1/count", prefixes::count, "prefix", "after", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser), "timeout");
+        data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
                 .withParameters("prefix", "values", "since", "heartbeat"));

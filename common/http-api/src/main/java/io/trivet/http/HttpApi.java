@@ -2,6 +2,7 @@ package io.trivet.http;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionResult;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -29,6 +30,10 @@ import java.util.concurrent.TimeUnit;
 /** Assembles the HTTP API on one event loop. */
 public final class HttpApi {
     private static final int ACCEPT_BACKLOG = 1_024;
+
+    /** A transaction has several leaders. The request limit compares its latency only with other transactions. */
+    private static final int SEVERAL_LEADERS = -1;
+
     private static final String DISABLE_WEBSOCKETS = "vertx.disableWebsockets";
     private static final CharSequence RESOURCE_POLICY = HttpHeaders.createOptimized("Cross-Origin-Resource-Policy");
     private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
@@ -48,7 +53,9 @@ public final class HttpApi {
         this.settings = shared.settings;
         this.connections = shared.connections;
         RequestQueue queue = shared.newQueue(scheduler);
-        Backend checked = backend.with(timed(requiringMap(backend.cluster(), backend.operations()), scheduler, queue));
+        Backend checked = backend.with(new Backend.GatewayCalls(
+                timed(requiringMap(backend.cluster(), backend.operations()), scheduler, queue),
+                checkedTransactions(backend, scheduler, queue)));
         Backend queued =
                 LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
         this.dispatcher = shared.newDispatcher(vertx, queue, backend);
@@ -71,6 +78,23 @@ public final class HttpApi {
                 if (result instanceof GatewayResult.Served served
                         && operation.action().largeBytes() == 0) {
                     queue.recordLatency(served.worker(), scheduler.nowMillis() - start);
+                }
+            });
+        };
+    }
+
+    /** Requires a cluster map, and reports latencies to the queue. Conflicts and large values are not overload. */
+    private static Backend.Transactions checkedTransactions(Backend backend, Scheduler scheduler, RequestQueue queue) {
+        return transaction -> {
+            if (backend.cluster().map().isEmpty()) {
+                return Future.failedFuture(ClusterLookup.noClusterMap());
+            }
+            long start = scheduler.nowMillis();
+            return backend.transactions().run(transaction).onSuccess(result -> {
+                if (result instanceof TransactionResult.Decided decided
+                        && decided.attempts() == 1
+                        && LargeValueClassifier.isSmall(transaction, decided)) {
+                    queue.recordLatency(SEVERAL_LEADERS, scheduler.nowMillis() - start);
                 }
             });
         };

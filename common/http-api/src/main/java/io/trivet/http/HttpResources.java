@@ -14,6 +14,7 @@ import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.RequestQueue;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.transaction.TransactionMetrics;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class HttpResources {
 
     final BackupEndpoints.NodeState backups = new BackupEndpoints.NodeState();
     final LongAdder lockWaiters = new LongAdder();
+    final TransactionMetrics transactions = new TransactionMetrics();
     private final MemoryBudget clients;
     private final List<HttpDispatcher> dispatchers = new CopyOnWriteArrayList<>();
     private final List<RequestQueue> queues = new CopyOnWriteArrayList<>();
@@ -98,6 +100,7 @@ public final class HttpResources {
         telemetry.counter("http.fast", "Plain requests for keys that took the fast path", this::fastRequests);
         telemetry.gauge("lock.waiters", "Requests that wait for a lock", lockWaiters::sum);
         backups.registerMetrics(telemetry);
+        transactions.register(telemetry);
     }
 
     private long fastRequests() {

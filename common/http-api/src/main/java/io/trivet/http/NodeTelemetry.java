@@ -67,10 +67,10 @@ public final class NodeTelemetry implements TelemetrySource {
     }
 
     @Override
-    public void counter(String name, String help, LongSupplier value) {
+    public void counter(String name, String help, LongSupplier value, String... labels) {
         // Micrometer holds only a weak reference to the supplier.
         sources.add(value);
-        metrics.functionCounter(name, help, value, LongSupplier::getAsLong);
+        metrics.functionCounter(name, help, value, LongSupplier::getAsLong, labels);
     }
 
     private Timer timer(RequestLabels labels) {

@@ -561,6 +561,68 @@ paths:
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
         '503': { $ref: '#/components/responses/NotDone' }
+  /v1/txn:
+    post:
+      tags: [keys]
+      operationId: transaction
+      summary: Check, read and write several keys, all or nothing
+      description: |
+        If all conditions hold, all operations take effect at one moment. Otherwise nothing changes. Conditions and gets
+        see the state before the writes. A transaction without writes ignores `Idempotency-Key`.
+
+        A transaction names at most 128 different keys, with at most one get and one write for each. The values of its
+        puts may have 1 MiB together, and so may the values of its gets.
+      parameters:
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/Transaction' }
+            example:
+              conditions:
+                - { key: plan, if_none_match: '*' }
+              operations:
+                - { op: put, key: plan, value: { text: v2 } }
+                - { op: increment, key: runs }
+                - { op: get, key: owner }
+      responses:
+        '200':
+          description: The transaction was committed
+          headers:
+            Trivet-Operation: { $ref: '#/components/headers/Operation' }
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [results, replayed]
+                properties:
+                  results: { $ref: '#/components/schemas/TransactionResults' }
+                  replayed: { $ref: '#/components/schemas/Replayed' }
+              example:
+                results:
+                  - { status: 201, fencing_number: 3, etag: '"AAAAAAABAAAAAAAAAAAAAw"', version: 1, key: plan }
+                  - { status: 200, fencing_number: 9, counter: 7, etag: '"AAAAAAABAAAAAAAAAAAABA"', version: 7, key: runs }
+                  - { status: 404, key: owner }
+                replayed: false
+        '400': { $ref: '#/components/responses/Malformed' }
+        '408': { $ref: '#/components/responses/TooSlow' }
+        '409':
+          description: The increment at `failed_operation` found no number, or would exceed its `max`. Nothing was changed.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+        '412':
+          description: The condition at `failed_condition` does not hold. Nothing was changed. `results` has the gets.
+          content:
+            application/problem+json:
+              schema: { $ref: '#/components/schemas/Problem' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/Encoded' }
+        '422': { $ref: '#/components/responses/Reused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/Unknown' }
   /kv/{key}:
     parameters:
       - $ref: '#/components/parameters/Key'
@@ -1881,7 +1943,11 @@ components:
         confirm: { type: string, description: The value to send as `confirm` }
         risk: { type: string, description: What the unconfirmed command could lose }
         subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
-        index: { type: integer, description: The position of the malformed operation in a batch }
+        index: { type: integer, description: The position of the malformed operation or condition }
+        failed_condition: { type: integer, description: The position of the condition that has stopped a transaction }
+        failed_operation: { type: integer, description: The position of the increment that has stopped a transaction }
+        results: { $ref: '#/components/schemas/TransactionResults' }
+        replayed: { $ref: '#/components/schemas/Replayed' }
         expires_in_ms: { type: integer, description: The time until a counter at its limit expires }
         lease_id: { type: string, format: uuid, description: The Idempotency-Key with which you keep your place at a lock }
     ProblemType:
@@ -2060,6 +2126,80 @@ components:
               value: { $ref: '#/components/schemas/Value' }
               expires_at: { type: string, format: date-time }
               problem: { $ref: '#/components/schemas/Problem' }
+    Transaction:
+      description: At least one condition or operation
+      type: object
+      additionalProperties: false
+      properties:
+        conditions:
+          type: array
+          maxItems: 128
+          items:
+            oneOf:
+              - $ref: '#/components/schemas/KeyCondition'
+              - $ref: '#/components/schemas/LockCondition'
+        operations:
+          type: array
+          maxItems: 256
+          items: { $ref: '#/components/schemas/TransactionOperation' }
+    KeyCondition:
+      description: A key and exactly one test
+      type: object
+      required: [key]
+      minProperties: 2
+      maxProperties: 2
+      additionalProperties: false
+      properties:
+        key: { type: string, minLength: 1 }
+        if_match: { type: string, description: 'The key has this ETag, or exists at all with `*`' }
+        if_none_match: { type: string, description: 'The key does not have this ETag, or is absent with `*`' }
+        version: { type: integer, format: int64, minimum: 0, description: The current version; 0 for an absent key }
+    LockCondition:
+      description: The lease holds the lock
+      type: object
+      required: [lock, lease]
+      additionalProperties: false
+      properties:
+        lock: { type: string, minLength: 1, description: The name of the lock }
+        lease: { type: string, format: uuid, description: The `lease_id` of the acquisition }
+        prefix: { type: string, default: locks/, description: The prefix with which the lock was acquired }
+    TransactionOperation:
+      type: object
+      required: [op, key]
+      additionalProperties: false
+      properties:
+        op: { enum: [get, put, delete, increment] }
+        key: { type: string, minLength: 1 }
+        value: { $ref: '#/components/schemas/Value' }
+        type:
+          type: string
+          description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
+        ttl: { type: string, description: The time to live of a put or a new counter }
+        by: { type: integer, format: int64, default: 1, description: The amount of an increment }
+        max: { type: integer, format: int64, description: The limit of an increment }
+    TransactionResults:
+      description: One result for each operation, in the order of the request
+      type: array
+      items:
+        type: object
+        required: [key]
+        properties:
+          key: { type: string }
+          status:
+            enum: [200, 201, 204, 404]
+            description: |
+              A get or a delete of an absent key has 404. The status is missing for the writes in a 412. In a replay, it
+              is missing for each get, and for each write whose key has forgotten its result.
+          etag: { $ref: '#/components/schemas/Etag' }
+          version: { $ref: '#/components/schemas/Version' }
+          fencing_number: { type: integer, format: int64, description: As in the header Trivet-Fencing-Number }
+          counter: { type: integer, format: int64, description: The sum after an increment }
+          type: { type: string }
+          value: { $ref: '#/components/schemas/Value' }
+          expires_at: { type: string, format: date-time }
+    Replayed:
+      description: Whether this is the outcome of an earlier transaction with the same idempotency key
+      type: boolean
     Accepted:
       type: object
       required: [map_version, progress]

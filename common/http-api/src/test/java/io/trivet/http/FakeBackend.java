@@ -120,8 +120,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public void counter(String name, String help, LongSupplier value) {
-        metrics.put(name, value);
+    public void counter(String name, String help, LongSupplier value, String... labels) {
+        metrics.put(labels.length == 0 ? name : name + List.of(labels), value);
     }
 
     @Override

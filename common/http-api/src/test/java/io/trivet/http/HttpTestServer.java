@@ -8,6 +8,7 @@ import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.transaction.TransactionDriver;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
@@ -107,7 +108,7 @@ final class HttpTestServer implements AutoCloseable {
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
         Backend all = new Backend(
-                gateway::submit,
+                new Backend.GatewayCalls(gateway::submit, transaction -> TransactionDriver.run(gateway, transaction)),
                 backend,
                 backend,
                 cluster,

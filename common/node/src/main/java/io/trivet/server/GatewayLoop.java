@@ -5,6 +5,9 @@ import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.transaction.TransactionDriver;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionResult;
 import io.trivet.core.watch.WatchCursor;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
@@ -33,8 +36,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -50,7 +53,7 @@ public final class GatewayLoop {
     private final WatchHub watchHub;
     private final Backend backend;
     private final HttpApi api;
-    private final List<BiConsumer<GatewayRequest, GatewayResult>> operationListeners = new ArrayList<>();
+    private final List<Consumer<GatewayRequest>> operationListeners = new ArrayList<>();
 
     private Optional<HttpServer> server = Optional.empty();
 
@@ -105,7 +108,7 @@ public final class GatewayLoop {
     private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint) {
         AddressLookup directory = node.membership.directory();
         return new Backend(
-                this::submit,
+                new Backend.GatewayCalls(this::submit, this::run),
                 new ClusterKeyListing(endpoint, scheduler, node.cluster, directory, leaderSearch()),
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
@@ -135,10 +138,20 @@ public final class GatewayLoop {
 
     private Future<GatewayResult> submit(GatewayRequest operation) {
         Future<GatewayResult> submitted = gateway.submit(operation);
+        return operationListeners.isEmpty() ? submitted : submitted.onSuccess(result -> notifyListeners(operation));
+    }
+
+    private Future<TransactionResult> run(TransactionRequest transaction) {
+        Future<TransactionResult> started = TransactionDriver.run(gateway, transaction);
         return operationListeners.isEmpty()
-                ? submitted
-                : submitted.onSuccess(
-                        result -> operationListeners.forEach(listener -> listener.accept(operation, result)));
+                ? started
+                : started.onSuccess(result -> transaction
+                        .operations()
+                        .forEach(item -> notifyListeners(GatewayRequest.of(item.key(), item.action()))));
+    }
+
+    private void notifyListeners(GatewayRequest operation) {
+        operationListeners.forEach(listener -> listener.accept(operation));
     }
 
     /** {@code MAX_WATCHERS} applies to the node. Loops that check at the same moment may each admit one more. */
@@ -171,8 +184,8 @@ public final class GatewayLoop {
                 .orElseGet(Future::succeededFuture);
     }
 
-    /** Calls the listener whenever a client operation on this loop has a result. */
-    public void onOperation(BiConsumer<GatewayRequest, GatewayResult> listener) {
+    /** Calls the listener whenever a client operation on this loop has a result, also within a transaction. */
+    public void onOperation(Consumer<GatewayRequest> listener) {
         operationListeners.add(listener);
     }
 

@@ -3,6 +3,8 @@ package io.trivet.http.backend;
 import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionResult;
 import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
@@ -13,7 +15,7 @@ import java.util.function.LongSupplier;
  * @param wallClock returns epoch milliseconds
  */
 public record Backend(
-        Operations operations,
+        GatewayCalls gateway,
         KeyListing listing,
         WorkerStorageClient storage,
 
@@ -22,14 +24,32 @@ public record Backend(
         BackupTransport backups,
         TelemetrySource telemetry,
         LongSupplier wallClock) {
-    public Backend with(Operations other) {
+    public Backend with(GatewayCalls other) {
         return new Backend(other, listing, storage, cluster, admin, backups, telemetry, wallClock);
     }
+
+    public Operations operations() {
+        return gateway.operations;
+    }
+
+    public Transactions transactions() {
+        return gateway.transactions;
+    }
+
+    /** The two ways to read and write keys. */
+    public record GatewayCalls(Operations operations, Transactions transactions) {}
 
     /** Runs client operations, usually through the gateway. */
     @FunctionalInterface
     public interface Operations {
         /** Completes by the operation's deadline. The future fails only if the operation was never started. */
         Future<GatewayResult> submit(GatewayRequest operation);
+    }
+
+    /** Runs transactions, usually through the gateway. */
+    @FunctionalInterface
+    public interface Transactions {
+        /** Completes by the transaction's deadline. The future fails only if the transaction has changed nothing. */
+        Future<TransactionResult> run(TransactionRequest transaction);
     }
 }

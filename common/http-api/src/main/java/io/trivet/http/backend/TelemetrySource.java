@@ -27,8 +27,12 @@ public interface TelemetrySource {
     /** Registers a gauge. The supplier may be called on any thread. */
     void gauge(String name, String help, LongSupplier value);
 
-    /** Registers a value that only increases. The supplier may be called on any thread. */
-    void counter(String name, String help, LongSupplier value);
+    /**
+     * Registers a value that only increases. The supplier may be called on any thread.
+     *
+     * @param labels pairs of a name and a value
+     */
+    void counter(String name, String help, LongSupplier value, String... labels);
 
     record Report(List<Check> checks) {
         public Report {

@@ -2,7 +2,6 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
-import io.trivet.http.endpoint.BatchParser.BatchItem;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -15,6 +14,8 @@ import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
+import io.trivet.http.service.OperationParser.ParsedOperation;
+import io.trivet.http.service.ResultJson;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpHeaders;
@@ -84,7 +85,7 @@ public final class BatchEndpoint implements Endpoint {
         private final KeyValueService service;
         private final Caller caller;
         private final Optional<RequestAudit> batchAudit;
-        private final List<BatchItem> items;
+        private final List<ParsedOperation> items;
         private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
         private final BatchPacer pacer;
         private final BatchResults results;
@@ -98,7 +99,7 @@ public final class BatchEndpoint implements Endpoint {
                 KeyValueService service,
                 Caller caller,
                 Optional<RequestAudit> batchAudit,
-                List<BatchItem> items,
+                List<ParsedOperation> items,
                 BatchPacer pacer,
                 RequestMemory.Ticket ticket) {
             this.service = service;
@@ -111,7 +112,7 @@ public final class BatchEndpoint implements Endpoint {
             byKey(items).forEach(operations -> keys.add(operations.iterator()));
         }
 
-        private static Collection<List<Integer>> byKey(List<BatchItem> items) {
+        private static Collection<List<Integer>> byKey(List<ParsedOperation> items) {
             Map<Bytes, List<Integer>> byKey = new LinkedHashMap<>();
             for (int i = 0; i < items.size(); i++) {
                 byKey.computeIfAbsent(items.get(i).key(), key -> new ArrayList<>())
@@ -144,7 +145,7 @@ public final class BatchEndpoint implements Endpoint {
 
         private void startNext(Iterator<Integer> operationsOfKey) {
             int index = operationsOfKey.next();
-            BatchItem item = items.get(index);
+            ParsedOperation item = items.get(index);
             int bytes =
                     item.action() instanceof Action.Put put ? put.value().length() : item.isRead() ? BYTES_PER_READ : 0;
             long millis = pacer.millisLeft();
@@ -177,7 +178,7 @@ public final class BatchEndpoint implements Endpoint {
                     });
         }
 
-        private Future<byte[]> run(BatchItem item, long millis, Optional<RequestAudit> audit) {
+        private Future<byte[]> run(ParsedOperation item, long millis, Optional<RequestAudit> audit) {
             if (pacer.isTooLate()) {
                 return Future.failedFuture(new ProblemException(
                         ProblemType.UNAVAILABLE,
@@ -190,7 +191,7 @@ public final class BatchEndpoint implements Endpoint {
             }
             WriteOptions options = new WriteOptions(caller, audit, item.condition(), millis, item.id());
             return service.write(item.key(), item.action(), options).map(receipt -> {
-                audit.ifPresent(write -> write.succeed(BatchResults.statusOf(receipt)));
+                audit.ifPresent(write -> write.succeed(ResultJson.statusOf(receipt.reply())));
                 return BatchResults.encode(item.key(), results.ofWrite(item.action(), receipt));
             });
         }
@@ -204,7 +205,7 @@ public final class BatchEndpoint implements Endpoint {
         }
 
         private void recordFailure(int index, Throwable cause) {
-            BatchItem item = items.get(index);
+            ParsedOperation item = items.get(index);
             if (cause instanceof ProblemException problem) {
                 results.set(index, BatchResults.encode(item.key(), BatchResults.ofProblem(problem)));
                 if (problem.type().isOutcomeUnknown()) {

@@ -2,15 +2,13 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.WriteReply;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.ReadResponse;
-import io.trivet.http.service.ValueJson;
+import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
@@ -19,12 +17,7 @@ import java.util.Arrays;
 
 /** Collects the results of a batch as JSON, and limits the total size of their values. */
 final class BatchResults {
-    private static final String STATUS = "status";
-
     private static final byte[] START = "{\"results\":[".getBytes(StandardCharsets.US_ASCII);
-
-    /** The estimated memory for one operation and its result, without key and value. */
-    private static final int BYTES_PER_OPERATION = 600;
 
     private final int maxValueBytes;
     private final RequestMemory.Ticket ticket;
@@ -33,7 +26,7 @@ final class BatchResults {
 
     /** Throws a {@link ProblemException} if there is not enough memory for the results. */
     BatchResults(int operations, int maxValueBytes, RequestMemory.Ticket ticket) {
-        ticket.reserveResponse((long) operations * BYTES_PER_OPERATION);
+        ticket.reserveResponse((long) operations * ResultJson.BYTES_PER_OPERATION);
         this.maxValueBytes = maxValueBytes;
         this.ticket = ticket;
         this.results = new byte[operations][];
@@ -59,23 +52,10 @@ final class BatchResults {
         return ApiResponse.of(200).body(ApiResponse.JSON, json.put((byte) '}').array());
     }
 
-    static int statusOf(WriteReceipt receipt) {
-        return receipt.reply().kind() == WriteReply.Kind.DELETED ? 204 : receipt.created() ? 201 : 200;
-    }
-
     JsonObject ofWrite(Action action, WriteReceipt receipt) {
-        WriteReply reply = receipt.reply();
-        JsonObject result = new JsonObject()
-                .put(STATUS, statusOf(receipt))
+        return ResultJson.ofWrite(action, receipt.reply())
                 .put("operation", receipt.id().toString())
-                .put("replica", receipt.replica())
-                .put("fencing_number", reply.fencingNumber());
-        if (action instanceof Action.Increment) {
-            result.put("counter", reply.counter());
-        }
-        return reply.version() == 0
-                ? result
-                : result.put("etag", EntityTags.format(reply.etag())).put("version", reply.version());
+                .put("replica", receipt.replica());
     }
 
     /** Throws a {@link ProblemException} if the value exceeds the response limit or the available memory. */
@@ -88,16 +68,8 @@ final class BatchResults {
                             + " bytes. Read this key in another request.");
         }
 
-        JsonObject result = new JsonObject()
-                .put(STATUS, 200)
-                .put("replica", stored.replica())
-                .put("etag", EntityTags.format(stored.state().etag()))
-                .put("version", stored.state().version())
-                .put("fencing_number", stored.state().fencingNumber())
-                .put("type", stored.content().mediaType())
-                .put("value", ValueJson.tagged(stored.content().bytes()));
+        JsonObject result = ResultJson.ofRead(stored.state(), stored.content()).put("replica", stored.replica());
         stored.id().ifPresent(id -> result.put("operation", id.toString()));
-        stored.expiry().ifPresent(instant -> result.put("expires_at", instant));
         byte[] encoded = encode(key, result);
         ticket.reserve(encoded.length);
         valueBytes += size;
@@ -105,7 +77,8 @@ final class BatchResults {
     }
 
     static JsonObject ofProblem(ProblemException problem) {
-        JsonObject result = new JsonObject().put(STATUS, problem.type().status());
+        JsonObject result =
+                new JsonObject().put(ResultJson.STATUS, problem.type().status());
         JsonObject json = problem.toJson();
         problem.header(ApiHeaders.OPERATION).ifPresent(id -> {
             result.put("operation", id);

@@ -95,13 +95,10 @@ public final class KeyEndpoints {
     private Future<ApiResponse> increment(ApiRequest request, String deltaParameter) {
         Bytes key = key(request);
         QueryParameters query = request.query();
-        Action increment = new Action.Increment(
-                query.get(deltaParameter)
-                        .filter(text -> !text.isEmpty())
-                        .map(text -> number(deltaParameter, text))
-                        .orElse(1L),
-                RequestFieldParser.ttlMillis(query).orElse(Action.NO_TTL),
-                query.get("max").map(text -> number("max", text)).orElse(Long.MAX_VALUE));
+        Action increment = RequestFieldParser.increment(
+                query.get(deltaParameter).filter(text -> !text.isEmpty()).map(text -> number(deltaParameter, text)),
+                query.get("ttl").map(RequestFieldParser::ttlMillis),
+                query.get("max").map(text -> number("max", text)));
         return writeWithAcks(key, increment, request, receipt -> {
             String counter = Long.toString(receipt.reply().counter());
             return ApiResponse.text(receipt.created() ? 201 : 200, counter);

@@ -9,6 +9,7 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.RequestFieldParser;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Parses and validates the requests for locks. */
@@ -34,7 +35,11 @@ public final class LockParameters {
     }
 
     static String prefix(ApiRequest request) {
-        String prefix = request.query().get("prefix").orElse(DEFAULT_PREFIX);
+        return prefix(request.query().get("prefix"));
+    }
+
+    public static String prefix(Optional<String> given) {
+        String prefix = given.orElse(DEFAULT_PREFIX);
         if (!prefix.endsWith("/")) {
             throw malformed("'prefix' must end with a slash, as in shop/locks/.");
         }

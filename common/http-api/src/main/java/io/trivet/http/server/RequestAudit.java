@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Collects the facts about one request, or one write of a batch, and makes at most one line of the audit log. It copies
- * no URL, header or error message, because these may contain values or tokens.
+ * Collects the facts about one request, or one write of a batch or a transaction. It makes at most one line of the
+ * audit log. It copies no URL, header or error message, because these may contain values or tokens.
  */
 public final class RequestAudit {
     private static final String REFUSAL = "refusal";
@@ -51,7 +51,7 @@ public final class RequestAudit {
         caller = Optional.of(authenticated);
     }
 
-    /** Starts the audit of one operation of this batch. */
+    /** Starts the audit of one operation of this batch or transaction. */
     public RequestAudit forOperation(int position) {
         RequestAudit operation = new RequestAudit(auditor, address, method);
         operation.route = route;
@@ -82,7 +82,7 @@ public final class RequestAudit {
         auditor.track(this);
     }
 
-    /** A successful batch has no key and gets no line, because each of its writes has one. */
+    /** A batch or a transaction has no key and gets no line, because each of its writes has one. */
     public void succeed(int status) {
         if (key.isPresent() || hasKind(Route.Kind.ADMIN)) {
             record(changeEvent(), status, Optional.empty());

@@ -6,9 +6,12 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.Verdict;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Page;
@@ -25,7 +28,8 @@ import java.util.function.LongFunction;
  * <p>The size of a read is not known in advance, so the first attempt accepts only a small value. If the leader reports
  * a larger value, the read queues without holding memory and then tries again.
  */
-public final class LargeValueClassifier implements Backend.Operations, KeyListing, WorkerStorageClient {
+public final class LargeValueClassifier
+        implements Backend.Operations, Backend.Transactions, KeyListing, WorkerStorageClient {
     private static final int WINDOW_BUDGET_DIVISOR = 24;
 
     /** A larger heap does not make the workers faster. */
@@ -60,7 +64,7 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
         long window = Math.min(MAX_WINDOW_BYTES, memory.limit() / WINDOW_BUDGET_DIVISOR) / loops;
         LargeValueClassifier queued = new LargeValueClassifier(backend, requests, scheduler, window);
         return new Backend(
-                queued,
+                new Backend.GatewayCalls(queued, queued),
                 queued,
                 queued,
                 backend.cluster(),
@@ -100,6 +104,68 @@ public final class LargeValueClassifier implements Backend.Operations, KeyListin
                         deadline - scheduler.nowMillis(),
                         millisLeft -> backend.operations().submit(again.withTimeoutMillis(millisLeft)))
                 .compose(next -> rereadIfLarge(read, next, deadline));
+    }
+
+    @Override
+    public Future<TransactionResult> run(TransactionRequest transaction) {
+        if (transaction.isReadOnly()) {
+            return runReadOnly(transaction);
+        }
+        // A transaction with writes cannot try a small limit first, because its idempotency key remembers the decline.
+        // Reserving the whole limit instead would let a few small transactions fill the memory.
+        if (transaction.operations().stream().anyMatch(TransactionRequest.Item::isRead)
+                && !requests.newTicket().hasRoomForResponse(transaction.maxReadBytes())) {
+            return Future.failedFuture(requests.overloaded());
+        }
+        int bytes = putBytes(transaction);
+        return bytes <= KeyState.Content.LARGE_BYTES
+                ? backend.transactions().run(transaction)
+                : writes.run(
+                        bytes,
+                        transaction.timeoutMillis(),
+                        millisLeft -> runWithin(transaction, transaction.maxReadBytes(), millisLeft));
+    }
+
+    /** Returns whether the values that the transaction has sent and received count as small. */
+    public static boolean isSmall(TransactionRequest transaction, TransactionResult.Decided result) {
+        int bytes = putBytes(transaction);
+        for (Row row : result.reads().values()) {
+            bytes += row.state().content().length();
+        }
+        return bytes <= KeyState.Content.LARGE_BYTES;
+    }
+
+    private static int putBytes(TransactionRequest transaction) {
+        int bytes = 0;
+        for (TransactionRequest.Item item : transaction.operations()) {
+            bytes += item.action() instanceof Action.Put put ? put.value().length() : 0;
+        }
+        return bytes;
+    }
+
+    private Future<TransactionResult> runReadOnly(TransactionRequest transaction) {
+        int limit = transaction.maxReadBytes();
+        int small = Math.min(limit, KeyState.Content.LARGE_BYTES);
+        long deadline = scheduler.nowMillis() + transaction.timeoutMillis();
+        return runWithin(transaction, small, transaction.timeoutMillis()).compose(result -> {
+            boolean needsMore = small < limit
+                    && result instanceof TransactionResult.Decided decided
+                    && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE;
+            return needsMore
+                    ? fetch(reads, limit, deadline - scheduler.nowMillis(), left -> runWithin(transaction, limit, left))
+                    : Future.succeededFuture(result);
+        });
+    }
+
+    private Future<TransactionResult> runWithin(TransactionRequest transaction, int maxReadBytes, long timeoutMillis) {
+        return backend.transactions()
+                .run(new TransactionRequest(
+                        transaction.conditions(),
+                        transaction.operations(),
+                        maxReadBytes,
+                        transaction.fingerprint(),
+                        timeoutMillis,
+                        transaction.id()));
     }
 
     @Override

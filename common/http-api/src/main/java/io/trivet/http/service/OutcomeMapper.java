@@ -39,6 +39,11 @@ public final class OutcomeMapper {
             }
             return new WriteReceipt(done.id(), done.worker(), names.nameOf(done.worker()), done.reply());
         }
+        throw notConfirmed(result, clientChoseId);
+    }
+
+    /** Explains a write or a transaction that was not applied, or whose outcome is unknown. */
+    public static ProblemException notConfirmed(GatewayResult result, boolean clientChoseId) {
         if (result instanceof NotApplied notApplied) {
             LOG.atDebug()
                     .addKeyValue(OPERATION, notApplied.id())
@@ -46,10 +51,10 @@ public final class OutcomeMapper {
             ProblemException problem = withId(notDone(notApplied.reason(), clientChoseId), notApplied.id());
             // Without this time, a client with a slower clock than other writers could never write a hot key.
             long newestMillis = notApplied.newestId().timeMillis();
-            throw newestMillis == 0 ? problem : problem.withField("newest_time_ms", newestMillis);
+            return newestMillis == 0 ? problem : problem.withField("newest_time_ms", newestMillis);
         }
         LOG.atWarn().addKeyValue(OPERATION, result.id()).log("The outcome of a write is unknown");
-        throw withId(outcomeUnknown(result.id()), result.id());
+        return withId(outcomeUnknown(result.id()), result.id());
     }
 
     /** Throws a {@link ProblemException} unless a leader answered the read. */
@@ -75,7 +80,7 @@ public final class OutcomeMapper {
         return withId(problem, served.id()).withHeader(ApiHeaders.REPLICA, names.nameOf(served.worker()));
     }
 
-    private static ProblemException withId(ProblemException problem, OperationId id) {
+    public static ProblemException withId(ProblemException problem, OperationId id) {
         return problem.withHeader(ApiHeaders.OPERATION, id.toString());
     }
 
@@ -101,12 +106,7 @@ public final class OutcomeMapper {
                         "The value is not a 64-bit decimal integer, or the sum would overflow."
                                 + " Nothing was changed.",
                         reply);
-            case ANOTHER_REQUEST ->
-                new ProblemException(
-                        ProblemType.IDEMPOTENCY_KEY_REUSED,
-                        "This idempotency key was already used for a different request."
-                                + " Nothing was changed. Send a retry unchanged, and use a new idempotency key"
-                                + " for each new request.");
+            case ANOTHER_REQUEST -> idReused();
             case LIMIT_EXCEEDED -> limitExceeded(reply);
             case LOCK_BUSY ->
                 new ProblemException(
@@ -125,6 +125,14 @@ public final class OutcomeMapper {
             case CREATED, REPLACED, DELETED, TOUCHED ->
                 throw new IllegalArgumentException("not a declined write: " + reply);
         };
+    }
+
+    public static ProblemException idReused() {
+        return new ProblemException(
+                ProblemType.IDEMPOTENCY_KEY_REUSED,
+                "This idempotency key was already used for a different request."
+                        + " Nothing was changed. Send a retry unchanged, and use a new idempotency key"
+                        + " for each new request.");
     }
 
     private static ProblemException limitExceeded(WriteReply reply) {

@@ -81,6 +81,10 @@ public record ReadResponse(
 
     /** Returns the expiry time in ISO 8601 format, if the key has one. */
     public Optional<String> expiry() {
+        return expiryOf(state);
+    }
+
+    static Optional<String> expiryOf(KeyState state) {
         return state.expiresAt() == KeyState.NEVER
                 ? Optional.empty()
                 : Optional.of(Instant.ofEpochMilli(state.expiresAt()).toString());

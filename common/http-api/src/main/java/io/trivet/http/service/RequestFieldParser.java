@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Operation.Action.OnLock;
 import io.trivet.core.data.OperationId;
 import io.trivet.http.server.ApiRequest;
@@ -75,6 +76,10 @@ public final class RequestFieldParser {
 
     public static long ttlMillis(String text) {
         return parseDuration("ttl", text, 1, MAX_TTL_MILLIS, "such as 60s or 1h30m, between 1ms and 36500d");
+    }
+
+    public static Action increment(Optional<Long> by, Optional<Long> ttlMillis, Optional<Long> max) {
+        return new Action.Increment(by.orElse(1L), ttlMillis.orElse(Action.NO_TTL), max.orElse(Long.MAX_VALUE));
     }
 
     public static long timeoutMillis(QueryParameters query, long defaultMillis) {

@@ -2,11 +2,13 @@ package io.trivet.http.service;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.transaction.TransactionRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -14,7 +16,7 @@ import java.util.List;
  * Hashes a write, to distinguish a retry from a different request with the same idempotency key. The hash covers only
  * the effect of the write, not the timeout or the API that was used.
  */
-final class RequestFingerprint {
+public final class RequestFingerprint {
     private long hash;
 
     private RequestFingerprint(long seed) {
@@ -22,29 +24,56 @@ final class RequestFingerprint {
     }
 
     static int of(Bytes key, Action action, Precondition condition) {
-        RequestFingerprint fingerprint = new RequestFingerprint(0).add(key);
-        if (action instanceof Action.Put put) {
-            fingerprint.add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
-            put.saved().ifPresent(saved -> fingerprint.add(saved.version()).add(saved.expiresAt()));
-        } else if (action instanceof Action.Delete) {
-            fingerprint.add(2);
-        } else if (action instanceof Action.Increment increment) {
-            fingerprint.add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
-        } else if (action instanceof Action.Touch touch) {
-            fingerprint.add(4).add(touch.ttlMillis());
-        } else if (action instanceof Action.OnLock) {
-            fingerprint.add(5).add(Bytes.utf8(action.toString()));
+        return new RequestFingerprint(0).add(key).add(action).add(condition).toInt();
+    }
+
+    /** The order counts, because a verdict names conditions and operations by their positions. */
+    public static int of(List<Condition> conditions, List<TransactionRequest.Item> operations) {
+        RequestFingerprint fingerprint = new RequestFingerprint(1).add(conditions.size());
+        for (Condition condition : conditions) {
+            fingerprint.add(condition.key());
+            if (condition instanceof Condition.Matches matches) {
+                fingerprint.add(0).add(matches.precondition());
+            } else if (condition instanceof Condition.Held held) {
+                fingerprint.add(1).add(Bytes.utf8(held.leaseId().toString()));
+            }
         }
-        fingerprint.add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
-        return (int) (fingerprint.hash ^ fingerprint.hash >>> 32);
+        operations.forEach(item -> fingerprint.add(item.key()).add(item.action()));
+        return fingerprint.toInt();
     }
 
     /**
      * Keeps a write-only user from testing guesses of a value by replaying another user's idempotency key. Half of the
      * bits depend only on the name, because a client could craft a request that cancels a mere salt.
      */
-    static int restrictTo(User user, int fingerprint) {
+    public static int restrictTo(User user, int fingerprint) {
         return (int) new RequestFingerprint(0).add(Bytes.utf8(user.name())).hash << 16 | fingerprint & 0xFFFF;
+    }
+
+    private int toInt() {
+        return (int) (hash ^ hash >>> 32);
+    }
+
+    private RequestFingerprint add(Action action) {
+        if (action instanceof Action.Put put) {
+            add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
+            put.saved().ifPresent(saved -> add(saved.version()).add(saved.expiresAt()));
+        } else if (action instanceof Action.Delete) {
+            add(2);
+        } else if (action instanceof Action.Increment increment) {
+            add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
+        } else if (action instanceof Action.Touch touch) {
+            add(4).add(touch.ttlMillis());
+        } else if (action instanceof Action.OnLock) {
+            add(5).add(Bytes.utf8(action.toString()));
+        } else {
+            add(6);
+        }
+        return this;
+    }
+
+    private RequestFingerprint add(Precondition condition) {
+        return add(condition.ifMatch()).add(condition.ifNoneMatch()).add(condition.version());
     }
 
     private RequestFingerprint add(Match match) {

@@ -1,0 +1,136 @@
+package io.trivet.http.transaction;
+
+import io.trivet.auth.User;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.transaction.TransactionResult;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.RequestAudit;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.Route.Endpoint;
+import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.JsonParserThread;
+import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.RequestFingerprint;
+import io.trivet.http.service.ResultJson;
+import io.trivet.http.transaction.TransactionParser.ParsedTransaction;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Serves {@code POST /v1/txn}. All operations take effect together, or none does. */
+public final class TransactionEndpoint implements Endpoint {
+    /** Ignoring these headers would make a write unconditional. */
+    private static final List<CharSequence> CONDITION_HEADERS =
+            List.of(HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH, "If-Unmodified-Since");
+
+    private final KeyValueService service;
+    private final Backend.Transactions transactions;
+    private final JsonParserThread parser;
+    private final TransactionMetrics metrics;
+    private final int maxValueBytes;
+
+    public TransactionEndpoint(
+            KeyValueService service,
+            Backend.Transactions transactions,
+            JsonParserThread parser,
+            TransactionMetrics metrics) {
+        this.service = service;
+        this.transactions = transactions;
+        this.parser = parser;
+        this.metrics = metrics;
+        this.maxValueBytes = service.settings().sizes().value();
+    }
+
+    @Override
+    public Future<ApiResponse> serve(ApiRequest request) {
+        for (CharSequence header : CONDITION_HEADERS) {
+            if (request.headers().contains(header)) {
+                throw new ProblemException(
+                        ProblemType.MALFORMED_HEADER,
+                        header + " does not apply to a transaction. Nothing was changed. Use 'conditions' instead.");
+            }
+        }
+        long deadline = nowMillis() + service.timeoutMillis(request);
+        // The callbacks must not keep the request alive: the parsed values reuse the memory reserved for its body.
+        Caller caller = request.caller();
+        Optional<RequestAudit> audit = request.audit();
+        RequestMemory.Ticket ticket = request.ticket();
+        Optional<String> idempotencyKey = request.header(ApiHeaders.IDEMPOTENCY_KEY);
+        return parser.parse(request.body(), body -> TransactionParser.parse(body, maxValueBytes))
+                .map(parsed -> authorize(parsed, caller, idempotencyKey, deadline))
+                .compose(transaction -> run(transaction, audit, ticket));
+    }
+
+    private static long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private TransactionRequest authorize(
+            ParsedTransaction parsed, Caller caller, Optional<String> idempotencyKey, long deadline) {
+        List<Item> operations = parsed.operations();
+        parsed.conditions().forEach(condition -> caller.requireRead(condition.key()));
+        operations.forEach(item -> caller.require(item.key(), item.action()));
+
+        User user = caller.user();
+        boolean readsAll = operations.stream().allMatch(item -> user.read().covers(item.key()));
+        int fingerprint = RequestFingerprint.of(parsed.conditions(), operations);
+        Optional<OperationId> id = idempotencyKey
+                .filter(text -> !operations.stream().allMatch(Item::isRead))
+                .map(RequestFieldParser::idempotencyKey);
+        return new TransactionRequest(
+                parsed.conditions(),
+                operations,
+                maxValueBytes,
+                readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
+                Math.max(1, deadline - nowMillis()),
+                id);
+    }
+
+    /** Turns errors into responses. A failed future would add a line for the whole request to the audit log. */
+    private Future<ApiResponse> run(
+            TransactionRequest transaction, Optional<RequestAudit> requestAudit, RequestMemory.Ticket ticket) {
+        TransactionAudit audit = new TransactionAudit();
+        return Future.succeededFuture()
+                .compose(now -> {
+                    int elements = transaction.conditions().size()
+                            + transaction.operations().size();
+                    ticket.reserveResponse((long) elements * ResultJson.BYTES_PER_OPERATION);
+                    requestAudit.ifPresent(request -> audit.begin(request, transaction));
+                    return transactions.run(transaction);
+                })
+                .map(result -> respond(transaction, result, audit, ticket))
+                .recover(failure -> {
+                    audit.fail(failure);
+                    return failure instanceof ProblemException problem
+                            ? Future.succeededFuture(problem.toResponse())
+                            : Future.failedFuture(failure);
+                });
+    }
+
+    private ApiResponse respond(
+            TransactionRequest transaction,
+            TransactionResult result,
+            TransactionAudit audit,
+            RequestMemory.Ticket ticket) {
+        metrics.record(result);
+        audit.setId(TransactionResponses.idOf(result));
+        TransactionResult.Decided committed = TransactionResponses.requireCommitted(transaction, result);
+        audit.succeed(committed);
+        ApiResponse response = TransactionResponses.committed(transaction, committed);
+        // Writes have taken effect by now, so their response must not fail for lack of memory.
+        if (transaction.isReadOnly()) {
+            ticket.reserveResponse(response.body().length);
+        }
+        return response;
+    }
+}

@@ -1,0 +1,55 @@
+package io.trivet.http.transaction;
+
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionResult;
+import io.trivet.http.backend.TelemetrySource;
+import java.util.Locale;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/** Counts the transactions of one node. This class is thread-safe. */
+public final class TransactionMetrics {
+    private final LongAdder[] outcomes =
+            Stream.of(Outcome.values()).map(outcome -> new LongAdder()).toArray(LongAdder[]::new);
+    private final LongAdder retries = new LongAdder();
+
+    private enum Outcome {
+        COMMITTED,
+        DECLINED,
+        REPLAYED,
+        NOT_DONE,
+        UNKNOWN
+    }
+
+    public void register(TelemetrySource telemetry) {
+        for (Outcome outcome : Outcome.values()) {
+            telemetry.counter(
+                    "transactions",
+                    "Transactions that this gateway has run",
+                    outcomes[outcome.ordinal()]::sum,
+                    "outcome",
+                    outcome.name().toLowerCase(Locale.ROOT));
+        }
+        telemetry.counter(
+                "transaction.retries", "Restarts of committed or declined transactions after a conflict", retries::sum);
+    }
+
+    void record(TransactionResult result) {
+        outcomes[outcomeOf(result).ordinal()].increment();
+        if (result instanceof TransactionResult.Decided decided && decided.attempts() > 1) {
+            retries.add(decided.attempts() - 1);
+        }
+    }
+
+    private static Outcome outcomeOf(TransactionResult result) {
+        if (result instanceof TransactionResult.Decided decided) {
+            return decided.replayed()
+                    ? Outcome.REPLAYED
+                    : decided.verdict().isCommitted() ? Outcome.COMMITTED : Outcome.DECLINED;
+        }
+        return result instanceof TransactionResult.Undecided undecided
+                        && undecided.result() instanceof GatewayResult.Unknown
+                ? Outcome.UNKNOWN
+                : Outcome.NOT_DONE;
+    }
+}

@@ -1,0 +1,165 @@
+package io.trivet.http.transaction;
+
+import io.trivet.core.data.Condition;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.transaction.TransactionResult;
+import io.trivet.core.transaction.TransactionResult.Decided;
+import io.trivet.core.transaction.TransactionResult.IdReused;
+import io.trivet.core.transaction.TransactionResult.Undecided;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.OutcomeMapper;
+import io.trivet.http.service.ResultJson;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/** Translates the result of a transaction into an HTTP response or an error. */
+final class TransactionResponses {
+    private static final String RESULTS = "results";
+    private static final String REPLAYED = "replayed";
+
+    private TransactionResponses() {}
+
+    static OperationId idOf(TransactionResult result) {
+        if (result instanceof Undecided undecided) {
+            return undecided.result().id();
+        }
+        return result instanceof Decided decided ? decided.id() : ((IdReused) result).id();
+    }
+
+    /** Throws a {@link ProblemException} unless the transaction was committed. */
+    static Decided requireCommitted(TransactionRequest transaction, TransactionResult result) {
+        if (result instanceof Undecided undecided) {
+            throw undecided(transaction, undecided.result());
+        }
+        if (!(result instanceof Decided decided)) {
+            throw OutcomeMapper.withId(OutcomeMapper.idReused(), idOf(result));
+        }
+        if (!decided.verdict().isCommitted()) {
+            throw OutcomeMapper.withId(declined(transaction, decided), decided.id())
+                    .withField(REPLAYED, decided.replayed());
+        }
+        return decided;
+    }
+
+    static ApiResponse committed(TransactionRequest transaction, Decided decided) {
+        JsonObject json = JsonObject.of(RESULTS, results(transaction, decided), REPLAYED, decided.replayed());
+        return ApiResponse.json(200, json)
+                .withHeader(ApiHeaders.OPERATION, decided.id().toString());
+    }
+
+    private static JsonArray results(TransactionRequest transaction, Decided decided) {
+        JsonArray results = new JsonArray();
+        for (Item item : transaction.operations()) {
+            JsonObject result = item.isRead() ? ofGet(item, decided) : ofWrite(item, decided);
+            results.add(result.put("key", item.key().text()));
+        }
+        return results;
+    }
+
+    private static JsonObject ofGet(Item get, Decided decided) {
+        if (decided.replayed()) {
+            return new JsonObject();
+        }
+        Row row = decided.reads().get(get.key());
+        return row != null && row.state().content() instanceof KeyState.Content.Value value
+                ? ResultJson.ofRead(row.state(), value)
+                : absent();
+    }
+
+    private static JsonObject ofWrite(Item write, Decided decided) {
+        WriteReply reply = decided.writes().get(write.key());
+        if (reply == null) {
+            return new JsonObject();
+        }
+        return reply.isDecline() ? absent() : ResultJson.ofWrite(write.action(), reply);
+    }
+
+    private static JsonObject absent() {
+        return JsonObject.of(ResultJson.STATUS, ProblemType.NO_SUCH_KEY.status());
+    }
+
+    private static ProblemException declined(TransactionRequest transaction, Decided decided) {
+        int index = decided.verdict().index();
+        return switch (decided.verdict().kind()) {
+            case CONDITION_FAILED ->
+                new ProblemException(
+                                ProblemType.PRECONDITION_FAILED,
+                                "conditions[" + index + "] does not hold: "
+                                        + describeFailure(
+                                                transaction.conditions().get(index))
+                                        + ". Nothing was changed.")
+                        .withField("failed_condition", index)
+                        .withField(RESULTS, results(transaction, decided));
+            case NOT_A_NUMBER ->
+                failedIncrement(
+                        ProblemType.NOT_A_NUMBER,
+                        transaction,
+                        index,
+                        "is not a 64-bit decimal integer, or the sum would overflow");
+            case LIMIT_EXCEEDED ->
+                failedIncrement(ProblemType.LIMIT_EXCEEDED, transaction, index, "would rise above 'max'");
+            case RESULT_TOO_LARGE ->
+                new ProblemException(
+                        ProblemType.CONTENT_TOO_LARGE,
+                        "The values of all gets together exceed the limit of " + transaction.maxReadBytes()
+                                + " bytes. Nothing was changed. Get fewer keys.");
+            case COMMITTED -> throw new IllegalArgumentException("not a declined transaction");
+        };
+    }
+
+    private static String describeFailure(Condition condition) {
+        String key = "the key '" + condition.key().text() + "'";
+        if (!(condition instanceof Condition.Matches matches)) {
+            return "the lease does not hold the lock in " + key;
+        }
+        Precondition test = matches.precondition();
+        if (test.ifMatch() instanceof Match.Any) {
+            return key + " does not exist";
+        }
+        if (test.ifMatch() instanceof Match.Tags) {
+            return key + " has another ETag or does not exist";
+        }
+        if (test.ifNoneMatch() instanceof Match.Tags) {
+            return key + " has an ETag of 'if_none_match'";
+        }
+        return test.version() > 1 ? key + " is not at version " + (test.version() - 1) : key + " exists";
+    }
+
+    private static ProblemException failedIncrement(
+            ProblemType type, TransactionRequest transaction, int index, String reason) {
+        String key = transaction.operations().get(index).key().text();
+        return new ProblemException(
+                        type,
+                        "operations[" + index + "]: The value of the key '" + key + "' " + reason
+                                + ". Nothing was changed.")
+                .withField("failed_operation", index);
+    }
+
+    /** A transaction without writes changes nothing, so its outcome is never unknown. */
+    private static ProblemException undecided(TransactionRequest transaction, GatewayResult result) {
+        boolean clientChoseId = transaction.id().isPresent();
+        boolean isLate = result instanceof GatewayResult.NotApplied notApplied
+                ? notApplied.reason() == GatewayResult.Reason.DEADLINE
+                : transaction.isReadOnly();
+        if (!isLate) {
+            return OutcomeMapper.notConfirmed(result, clientChoseId);
+        }
+        ProblemException late = new ProblemException(
+                ProblemType.UNAVAILABLE,
+                "The transaction ran out of time, because a worker did not answer or other transactions blocked a key."
+                        + " Nothing was changed by this request. Retry it"
+                        + (clientChoseId ? " with the same idempotency key." : "."));
+        return OutcomeMapper.withId(late, result.id());
+    }
+}

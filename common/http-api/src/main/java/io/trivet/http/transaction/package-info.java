@@ -1,0 +1,2 @@
+/** The HTTP endpoint for transactions. */
+package io.trivet.http.transaction;
