@@ -120,6 +120,29 @@ final class HttpAuditTest {
     }
 
     @Test
+    void eachWriteOfATransactionHasOneLine() throws Exception {
+        String body = """
+                {"conditions": [{"key": "a", "version": 0}],
+                 "operations": [{"op": "put", "key": "a", "value": {"text": "SECRET"}}, {"op": "get", "key": "c"},
+                  {"op": "delete", "key": "b"}]}
+                """;
+        String committed = server.call("POST", "/v1/txn", body, OPERATOR).operation();
+        String declined = server.call("POST", "/v1/txn", body, OPERATOR).operation();
+        server.call("POST", "/v1/txn", "{\"conditions\": [{\"key\": \"a\", \"version\": 0}]}", OPERATOR)
+                .is(412);
+        server.call("POST", "/v1/txn", "{\"SECRET\": 1}", OPERATOR);
+
+        assertEquals(
+                List.of(
+                        "0 put a 201 " + committed,
+                        "2 delete b 404 " + committed,
+                        "0 put a 412 " + declined,
+                        "2 delete b 412 " + declined,
+                        "- - - 400 -"),
+                lines(file, "index action key status idempotency_key"));
+    }
+
+    @Test
     void adminCommandsNameTheirWorkers() throws Exception {
         server.post("/v1/workers/w1/drain", OPERATOR);
         server.call("POST", "/v1/recover", "{\"lost\": [\"w1\", \"w2\"]}", OPERATOR);

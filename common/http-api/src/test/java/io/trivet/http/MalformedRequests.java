@@ -16,6 +16,7 @@ final class MalformedRequests {
             "/v1/kv/n",
             "/v1/kv",
             "/v1/batch",
+            "/v1/txn",
             "/kv",
             "/kv/a",
             "/api/kv/a",
@@ -131,6 +132,7 @@ final class MalformedRequests {
             "{\"value\":1}",
             "{\"key\":\"a\",\"value\":\"x\",\"version\":1}",
             "{\"lost\":[\"w1\"],\"confirm\":\"x\"}",
+            "{\"conditions\":[{\"key\":\"a\",\"version\":1}],\"operations\":[{\"op\":\"increment\",\"key\":\"n\"}]}",
             "5\r\nhello\r\n0\r\n\r\n",
             "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"}}]}");
     private static final List<String> ODD_CONTENTS = List.of(
@@ -141,6 +143,7 @@ final class MalformedRequests {
             "[",
             "\u00ff\u00fe",
             "{\"operations\":[{\"op\":\"get\",\"key\":\"\\ud800\"}]}",
+            "{\"conditions\":[{\"lock\":\"\\ud800\",\"lease\":\"1-1-1-1-1\"},null]}",
             "[".repeat(5_000),
             "{\"value\":\"\\u12\"}",
             "{\"key\":\"\",\"value\":1e999999999}",

@@ -192,6 +192,20 @@ class OpenApiTest {
     }
 
     @Test
+    void transactionsAreAsDescribed() {
+        SERVER.put("/v1/kv/read?ttl=1h", "1").is(201);
+        String body = """
+                {"conditions": [{"key": "counted", "version": 0}],
+                 "operations": [{"op": "get", "key": "read"}, {"op": "increment", "key": "counted"}]}
+                """;
+        JsonNode responses = DOCUMENT.at("/paths/~1v1~1txn/post/responses");
+        RawHttpResponse committed = SERVER.call("POST", "/v1/txn", body).is(200);
+        check(responses.get("200").findValue("schema"), read(committed), "200");
+        RawHttpResponse declined = SERVER.call("POST", "/v1/txn", body).is(412);
+        check(responses.get("412").findValue("schema"), read(declined), "412");
+    }
+
+    @Test
     void healthExamplesMatchTheirStatus() {
         for (String path : List.of("/health", "/health/live", "/health/ready")) {
             JsonNode responses = DOCUMENT.at("/paths/" + path.replace("/", "~1") + "/get/responses");

@@ -60,6 +60,11 @@ final class RoutePermissionsTest {
             WRITE POST /v1/batch {"operations":[{"op":"put","key":"{key}","value":{"text":"new"}}]}
             WRITE POST /v1/batch {"operations":[{"op":"delete","key":"own-a"},{"op":"delete","key":"{key}"}]}
             WRITE POST /v1/batch {"operations":[{"op":"restore","key":"{key}","value":{"text":"new"},"version":3}]}
+            READ POST /v1/txn {"operations":[{"op":"get","key":"{key}"}]}
+            READ POST /v1/txn {"conditions":[{"key":"{key}","if_match":"*"}]}
+            READ POST /v1/txn {"conditions":[{"lock":"job","prefix":"{key}/","lease":"{lease}"}]}
+            WRITE POST /v1/txn {"operations":[{"op":"delete","key":"own-b"},{"op":"delete","key":"{key}"}]}
+            READ_WRITE POST /v1/txn {"operations":[{"op":"increment","key":"{key}"}]}
             READ GET /v1/watch?prefix={key}
             READ_ALL GET /v1/watch
             READ GET /kv/{key}
@@ -133,7 +138,7 @@ final class RoutePermissionsTest {
                     .replace("{id}", "w4")
                     .replace("{name}", "job")
                     .replace("{lease}", LEASE);
-            byte[] content = body.replace("{key}", key).getBytes(StandardCharsets.UTF_8);
+            byte[] content = body.replace("{key}", key).replace("{lease}", LEASE).getBytes(StandardCharsets.UTF_8);
             try (RawHttpClient client = SERVER.connect()) {
                 client.send(HttpTestServer.request(method, path, content, headers));
                 return method.equals("HEAD") || path.matches("/v1/(watch|backup)([?].*)?")

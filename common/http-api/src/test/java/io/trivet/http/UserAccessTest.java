@@ -109,6 +109,14 @@ final class UserAccessTest {
     }
 
     @Test
+    void aWriterCannotTestGuessesWithATransaction() {
+        String put = "{\"operations\": [{\"op\": \"put\", \"key\": \"own-a\", \"value\": {\"text\": \"secret\"}}]}";
+        String replay = "Idempotency-Key: " + SERVER.call("POST", "/v1/txn", put, as(OPERATOR)).operation();
+        SERVER.call("POST", "/v1/txn", put, replay, as(CLIENT)).is(200);
+        SERVER.call("POST", "/v1/txn", put, replay, as(WRITER)).is(422);
+    }
+
+    @Test
     void aWriterCanRetryItsOwnWrite() {
         String retry = "Idempotency-Key: "
                 + SERVER.put("/v1/kv/own-a", "1", as(WRITER)).operation();
