@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.core.consensus.leader.IntentApplier;
 import io.trivet.core.consensus.leader.WriteBatchApplier;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
@@ -8,12 +9,15 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
@@ -37,6 +41,8 @@ final class InMemoryWorkers implements WorkerClient {
         SILENT,
         /** Applies the operation but does not respond. */
         APPLY_SILENTLY,
+        /** Healthy, but applies the commit of a transaction without responding. */
+        COMMIT_SILENTLY,
         OVERLOADED,
         /** The operation is never sent. */
         UNREACHABLE,
@@ -76,8 +82,13 @@ final class InMemoryWorkers implements WorkerClient {
         sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Behavior.SILENT : behavior) {
-            case HEALTHY ->
-                Future.succeededFuture(new OperationResponse(outcome(send.operation(), send.mayBeDuplicate()), 0));
+            case HEALTHY -> respond(send);
+            case COMMIT_SILENTLY -> {
+                Future<OperationResponse> response = respond(send);
+                yield send.operation().action() instanceof TransactionStep.Decide
+                        ? Promise.<OperationResponse>promise().future()
+                        : response;
+            }
             case SILENT, DOWN -> Promise.<OperationResponse>promise().future();
             case APPLY_SILENTLY -> {
                 outcome(send.operation(), send.mayBeDuplicate());
@@ -89,9 +100,18 @@ final class InMemoryWorkers implements WorkerClient {
         };
     }
 
+    private Future<OperationResponse> respond(OperationRequest send) {
+        return Future.succeededFuture(new OperationResponse(outcome(send.operation(), send.mayBeDuplicate()), 0));
+    }
+
     private OperationOutcome outcome(Operation operation, boolean mayBeDuplicate) {
         Bytes key = operation.key();
         KeyState before = states.getOrDefault(key, NOTHING);
+        if (before.intent()
+                .filter(intent -> IntentApplier.blocks(intent, operation))
+                .isPresent()) {
+            return Rejected.BLOCKED;
+        }
         if (operation.isRead()) {
             if (!before.isPresent() || before.isExpired(wallClock())) {
                 return new OperationOutcome.Found(Optional.empty());
@@ -104,7 +124,9 @@ final class InMemoryWorkers implements WorkerClient {
         WriteBatchApplier batch =
                 new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClock(), BALLOT, steps.get(), before, 0);
         batch.expireIfDue();
-        OperationOutcome outcome = batch.apply(operation, mayBeDuplicate);
+        OperationOutcome outcome = operation.action() instanceof TransactionStep step
+                ? new IntentApplier(batch, OperationId.NONE, answered -> false).apply(operation, step)
+                : batch.apply(operation, mayBeDuplicate);
         if (batch.hasChanges()) {
             Row row = batch.toRow(answered -> false);
             steps.set(row.stamp().step());
@@ -113,7 +135,17 @@ final class InMemoryWorkers implements WorkerClient {
                 onChange.accept(key, row);
             }
         }
+        batch.state().intent().filter(Intent::isCommitted).ifPresent(anchor -> {
+            // The anchor's leader applies a commit. Unlike a real leader, this class never aborts an intent.
+            anchor.committed().forEach(other -> apply(other.key(), other.stamp()));
+            apply(key, anchor.stamp());
+        });
         return outcome;
+    }
+
+    private void apply(Bytes key, RowStamp intent) {
+        Action resolve = new TransactionStep.Resolve(intent, true);
+        outcome(new Operation(OperationId.NONE, key, resolve, Precondition.NONE, 0, 0, OperationId.NONE), false);
     }
 
     /** Returns the stored row, even if it has expired. */

@@ -138,7 +138,8 @@ final class RoutePermissionsTest {
                     .replace("{id}", "w4")
                     .replace("{name}", "job")
                     .replace("{lease}", LEASE);
-            byte[] content = body.replace("{key}", key).replace("{lease}", LEASE).getBytes(StandardCharsets.UTF_8);
+            byte[] content =
+                    body.replace("{key}", key).replace("{lease}", LEASE).getBytes(StandardCharsets.UTF_8);
             try (RawHttpClient client = SERVER.connect()) {
                 client.send(HttpTestServer.request(method, path, content, headers));
                 return method.equals("HEAD") || path.matches("/v1/(watch|backup)([?].*)?")

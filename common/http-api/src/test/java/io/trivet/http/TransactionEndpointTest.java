@@ -78,7 +78,9 @@ class TransactionEndpointTest {
         assertEquals(false, response.json().getBoolean("replayed"));
         assertEquals(
                 List.of(200, 200, 201, 204, 404, 404),
-                IntStream.range(0, 6).mapToObj(i -> result(response, i).getInteger("status")).toList());
+                IntStream.range(0, 6)
+                        .mapToObj(i -> result(response, i).getInteger("status"))
+                        .toList());
         assertEquals(JsonObject.of("text", "old"), result(response, 1).getJsonObject("value"));
         assertEquals(etag, result(response, 1).getString("etag"));
         assertEquals(5, result(response, 2).getInteger("counter"));
@@ -123,7 +125,9 @@ class TransactionEndpointTest {
         send(held.replace(lease, UUID.randomUUID().toString()), COUNT).is(412);
         send(held.replace("}", ",'prefix':'other/'}"), COUNT).is(412);
         SERVER.delete("/v1/locks/job?lease_id=" + lease).is(204);
-        assertDetail("does not hold the lock in the key 'locks/job'", send(held, COUNT).is(412));
+        assertDetail(
+                "does not hold the lock in the key 'locks/job'",
+                send(held, COUNT).is(412));
         SERVER.get("/v1/kv/n").hasBody("1");
     }
 
@@ -183,7 +187,9 @@ class TransactionEndpointTest {
             null                                   | must be a JSON object
             """)
     void aMalformedConditionIsExplained(String condition, String detail) {
-        RawHttpResponse response = send(condition.replace("LEASE", UUID.randomUUID().toString()), COUNT).is(400);
+        RawHttpResponse response = send(
+                        condition.replace("LEASE", UUID.randomUUID().toString()), COUNT)
+                .is(400);
         assertDetail("conditions[0]: ", response);
         assertDetail(detail, response);
     }
@@ -198,7 +204,8 @@ class TransactionEndpointTest {
             {'op':'put','key':'b'}                   | needs a 'value'
             """)
     void aMalformedOperationIsExplainedAndNothingIsSent(String operation, String detail) {
-        RawHttpResponse response = send("", COUNT + "," + GET_A + "," + operation).problem(400, "malformed-content");
+        RawHttpResponse response =
+                send("", COUNT + "," + GET_A + "," + operation).problem(400, "malformed-content");
         assertDetail("operations[2]: ", response);
         assertDetail(detail, response);
         assertTrue(SERVER.workers.states.isEmpty());
@@ -210,7 +217,9 @@ class TransactionEndpointTest {
         String operations = repeat(128, "{'op':'get','key':'k%1$d'},{'op':'increment','key':'k%1$d'}");
         send("", "").problem(400, "malformed-content");
         assertDetail("128 different keys", send(conditions, COUNT).problem(413, "content-too-large"));
-        assertDetail("128 conditions", send(conditions + ",{'key':'k0','version':0}", "").is(413));
+        assertDetail(
+                "128 conditions",
+                send(conditions + ",{'key':'k0','version':0}", "").is(413));
         send(conditions, operations).is(200);
     }
 
@@ -220,7 +229,9 @@ class TransactionEndpointTest {
         send("", put("a", half) + "," + put("b", half + "x")).problem(413, "content-too-large");
         send("", put("a", half) + "," + put("b", half)).is(200);
         for (String operations : List.of(GET_A + "," + GET_B, GET_A + "," + GET_B + "," + put("c", half))) {
-            assertEquals(JsonObject.of("text", half), result(send("", operations).is(200), 1).getJsonObject("value"));
+            assertEquals(
+                    JsonObject.of("text", half),
+                    result(send("", operations).is(200), 1).getJsonObject("value"));
         }
 
         SERVER.put("/v1/kv/b", half + "x").is(200);
@@ -255,6 +266,18 @@ class TransactionEndpointTest {
         SERVER.call("POST", "/v1/txn?timeout=100ms", body("", COUNT)).problem(503, "unavailable");
         SERVER.workers.behavior = Behavior.SILENT;
         SERVER.call("POST", "/v1/txn?timeout=100ms", body("", GET_A)).problem(503, "unavailable");
+    }
+
+    @Test
+    void anUnknownOutcomeNamesTheIdThatResolvesIt() {
+        long unknownBefore = count("unknown");
+        SERVER.workers.behavior = Behavior.COMMIT_SILENTLY;
+        String id = SERVER.call("POST", "/v1/txn?timeout=1s", body("", COUNT)).problem(504, "outcome-unknown").operation();
+        assertEquals(unknownBefore + 1, count("unknown"));
+
+        SERVER.workers.behavior = Behavior.HEALTHY;
+        assertEquals(true, send("", COUNT, "Idempotency-Key: " + id).is(200).json().getBoolean("replayed"));
+        SERVER.get("/v1/kv/n").hasBody("1");
     }
 
     @Test

@@ -111,7 +111,8 @@ final class UserAccessTest {
     @Test
     void aWriterCannotTestGuessesWithATransaction() {
         String put = "{\"operations\": [{\"op\": \"put\", \"key\": \"own-a\", \"value\": {\"text\": \"secret\"}}]}";
-        String replay = "Idempotency-Key: " + SERVER.call("POST", "/v1/txn", put, as(OPERATOR)).operation();
+        String replay = "Idempotency-Key: "
+                + SERVER.call("POST", "/v1/txn", put, as(OPERATOR)).operation();
         SERVER.call("POST", "/v1/txn", put, replay, as(CLIENT)).is(200);
         SERVER.call("POST", "/v1/txn", put, replay, as(WRITER)).is(422);
     }

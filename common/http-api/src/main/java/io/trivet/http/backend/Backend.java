@@ -49,7 +49,7 @@ public record Backend(
     /** Runs transactions, usually through the gateway. */
     @FunctionalInterface
     public interface Transactions {
-        /** Completes by the transaction's deadline. The future fails only if the transaction has changed nothing. */
+        /** Completes by the deadline. The future fails only if the transaction has changed nothing, or after a bug. */
         Future<TransactionResult> run(TransactionRequest transaction);
     }
 }
