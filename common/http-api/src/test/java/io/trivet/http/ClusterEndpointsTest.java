@@ -198,7 +198,13 @@ class ClusterEndpointsTest {
         assertEquals(
                 Set.of(
                         "backups.running",
-                        "lock.waiters", "transaction.retries", "transactions[outcome, committed]", "transactions[outcome, declined]", "transactions[outcome, replayed]", "transactions[outcome, not_done]", "transactions[outcome, unknown]",
+                        "lock.waiters",
+                        "transaction.retries",
+                        "transactions[outcome, committed]",
+                        "transactions[outcome, declined]",
+                        "transactions[outcome, replayed]",
+                        "transactions[outcome, not_done]",
+                        "transactions[outcome, unknown]",
                         "backup.last.success.timestamp.seconds",
                         "http.requests.active",
                         "http.requests.limit",

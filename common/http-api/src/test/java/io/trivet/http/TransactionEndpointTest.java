@@ -272,11 +272,14 @@ class TransactionEndpointTest {
     void anUnknownOutcomeNamesTheIdThatResolvesIt() {
         long unknownBefore = count("unknown");
         SERVER.workers.behavior = Behavior.COMMIT_SILENTLY;
-        String id = SERVER.call("POST", "/v1/txn?timeout=1s", body("", COUNT)).problem(504, "outcome-unknown").operation();
+        String id = SERVER.call("POST", "/v1/txn?timeout=1s", body("", COUNT))
+                .problem(504, "outcome-unknown")
+                .operation();
         assertEquals(unknownBefore + 1, count("unknown"));
 
         SERVER.workers.behavior = Behavior.HEALTHY;
-        assertEquals(true, send("", COUNT, "Idempotency-Key: " + id).is(200).json().getBoolean("replayed"));
+        assertEquals(
+                true, send("", COUNT, "Idempotency-Key: " + id).is(200).json().getBoolean("replayed"));
         SERVER.get("/v1/kv/n").hasBody("1");
     }
 

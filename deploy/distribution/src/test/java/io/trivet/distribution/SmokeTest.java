@@ -21,6 +21,11 @@ class SmokeTest extends VertxRunFixture {
         assertEquals(201, client.send(put.build(), BodyHandlers.ofString()).statusCode());
         assertEquals(
                 "ripe", client.send(key(0).build(), BodyHandlers.ofString()).body());
+        HttpRequest transaction = key(0).uri(key(0).build().uri().resolve("/v1/txn"))
+                .POST(HttpRequest.BodyPublishers.ofString("""
+                        {"operations": [{"op": "increment", "key": "a"}, {"op": "increment", "key": "b"}]}"""))
+                .build();
+        assertEquals(200, client.send(transaction, BodyHandlers.ofString()).statusCode());
         ReferencePage.assertUpToDate("metrics.md", MetricsTable.markdown(metrics(0), metrics(1)));
         awaitWorkerMetric("trivet_store_up{node=\"w1\"} 1.0");
         postgres.stopImmediately();

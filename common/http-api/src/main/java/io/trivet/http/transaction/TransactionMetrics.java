@@ -31,7 +31,9 @@ public final class TransactionMetrics {
                     outcome.name().toLowerCase(Locale.ROOT));
         }
         telemetry.counter(
-                "transaction.retries", "Restarts of committed or declined transactions, usually after a conflict", retries::sum);
+                "transaction.retries",
+                "Restarts of committed or declined transactions, usually after a conflict",
+                retries::sum);
     }
 
     void record(TransactionResult result) {
