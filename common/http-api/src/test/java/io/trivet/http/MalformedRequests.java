@@ -132,7 +132,7 @@ final class MalformedRequests {
             "{\"value\":1}",
             "{\"key\":\"a\",\"value\":\"x\",\"version\":1}",
             "{\"lost\":[\"w1\"],\"confirm\":\"x\"}",
-            "{\"conditions\":[{\"key\":\"a\",\"version\":1}],\"operations\":[{\"op\":\"increment\",\"key\":\"n\"}]}",
+            "{\"conditions\":[{\"key\":\"a\",\"version\":1}]}",
             "5\r\nhello\r\n0\r\n\r\n",
             "{\"operations\":[{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"\"}}]}");
     private static final List<String> ODD_CONTENTS = List.of(
