@@ -15,7 +15,7 @@ public final class LimitExceededException extends NotDoneException {
         super("limit-exceeded", message, problem);
     }
 
-    /** Returns the time until the counter expires, if it has an expiry. */
+    /** Returns the time until the counter expires, if it has an expiry. A transaction does not report it. */
     public Optional<Duration> retryAfter() {
         return Optional.ofNullable((Number) problem().get("expires_in_ms"))
                 .map(millis -> Duration.ofMillis(millis.longValue()));

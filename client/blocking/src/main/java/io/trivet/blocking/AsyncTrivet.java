@@ -7,6 +7,8 @@ import io.trivet.api.ReadOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -29,6 +31,11 @@ public final class AsyncTrivet {
     /** Reads a key with another consistency or timeout. */
     public CompletableFuture<Optional<KeyValue>> get(String key, ReadOptions options) {
         return calls.get(key, options).toFuture();
+    }
+
+    /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
+    public CompletableFuture<Map<String, KeyValue>> getAll(Collection<String> keys) {
+        return calls.getAll(keys).toFuture();
     }
 
     /** Stores text as UTF-8, and clears the key's expiry. */

@@ -1,7 +1,6 @@
 package io.trivet.blocking;
 
 import io.trivet.api.NotDoneException;
-import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.client.impl.ClusterClient;
 import io.vertx.core.Future;
@@ -55,7 +54,7 @@ final class BlockingRuntime {
     }
 
     /** Starts a call that ends if it is cancelled. */
-    <T> PendingCall<T> start(String operation, String subject, Function<TrivetClient, Future<T>> call) {
+    <T> PendingCall<T> start(String operation, String subject, Function<ClusterClient, Future<T>> call) {
         Promise<Void> cancelled = Promise.promise();
         return track(operation, subject, call.apply(client.cancelledBy(cancelled.future())), cancelled::tryComplete);
     }

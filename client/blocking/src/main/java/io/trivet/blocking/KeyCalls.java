@@ -4,11 +4,15 @@ import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
+import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
+import io.trivet.client.Transaction;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -16,6 +20,10 @@ import java.util.Optional;
 record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
     PendingCall<Optional<KeyValue>> get(String key, ReadOptions options) {
         return runtime.start("get", key, client -> client.get(key, options));
+    }
+
+    PendingCall<Map<String, KeyValue>> getAll(Collection<String> keys) {
+        return runtime.start("get-all", "", client -> client.getAll(keys));
     }
 
     PendingCall<WriteResult> put(String key, String value, WriteOptions options) {
@@ -27,9 +35,17 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
     }
 
     PendingCall<WriteResult> putJson(String key, Object value, WriteOptions options) {
+        return put(key, encode(key, value), forJson(options));
+    }
+
+    static WriteOptions forJson(WriteOptions options) {
+        return new WriteOptions(options)
+                .setContentType(Objects.requireNonNullElse(options.getContentType(), "application/json"));
+    }
+
+    byte[] encode(String key, Object value) {
         try {
-            String type = Objects.requireNonNullElse(options.getContentType(), "application/json");
-            return put(key, json.write(value), new WriteOptions(options).setContentType(type));
+            return json.write(value);
         } catch (IOException failure) {
             throw new IllegalArgumentException(
                     "The value for '" + key + "' cannot be written as JSON. Nothing was changed.", failure);
@@ -55,6 +71,10 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
 
     PendingCall<WriteResult> touch(String key, Duration ttl, WriteOptions options) {
         return runtime.start("touch", key, client -> client.touch(key, ttl, options));
+    }
+
+    PendingCall<TransactionResult> commit(Transaction transaction, WriteOptions options) {
+        return runtime.start("transaction", "", client -> client.commit(transaction, options));
     }
 
     PendingCall<KeyPage> page(String prefix, ListOptions options) {

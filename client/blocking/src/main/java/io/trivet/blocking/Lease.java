@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 /**
  * A lock, permit or leadership that you hold. The client renews the lease until you close it, whatever your threads do.
  *
- * <p>Your process can freeze right after any check. So pass {@link #fencingNumber()} to the resource that you protect.
+ * <p>Your process can freeze right after any check. So write keys in Trivet with {@link
+ * BlockingTransaction#ifHeld(Lease)}, and pass {@link #fencingNumber()} to any other resource that you protect.
  */
 public final class Lease implements AutoCloseable {
     private final BlockingRuntime runtime;
@@ -26,6 +27,11 @@ public final class Lease implements AutoCloseable {
     /** Returns the id that names this lease in the HTTP API, in {@link LockStatus} and in the audit log. */
     public UUID id() {
         return lease.id();
+    }
+
+    /** Returns the lock's key, which is its prefix and its name, such as {@code locks/nightly}. */
+    public String key() {
+        return lease.key();
     }
 
     /** Returns a number above those of all earlier holders. */

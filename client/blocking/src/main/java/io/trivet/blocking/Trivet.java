@@ -15,6 +15,7 @@ import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,6 +64,11 @@ public final class Trivet implements AutoCloseable {
     /** Reads a key with another consistency or timeout. */
     public Optional<KeyValue> get(String key, ReadOptions options) {
         return calls.get(key, options).await();
+    }
+
+    /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
+    public Map<String, KeyValue> getAll(Collection<String> keys) {
+        return calls.getAll(keys).await();
     }
 
     /** Stores text as UTF-8, and clears the key's expiry. */
@@ -154,6 +160,11 @@ public final class Trivet implements AutoCloseable {
     /** Returns an empty batch, which sends many operations in few requests. */
     public BlockingBatch batch() {
         return new BlockingBatch(runtime);
+    }
+
+    /** Returns an empty transaction, which checks, reads and writes several keys at one moment. */
+    public BlockingTransaction transaction() {
+        return new BlockingTransaction(calls);
     }
 
     /** Watches the keys that start with the prefix. The watch covers every change after this method has returned. */

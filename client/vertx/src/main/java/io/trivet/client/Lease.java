@@ -8,11 +8,15 @@ import java.util.UUID;
 /**
  * A lock, permit or leadership that you hold. The client renews the lease until you release it.
  *
- * <p>Your process can freeze right after any check. So pass {@link #fencingNumber()} to the resource that you protect.
+ * <p>Your process can freeze right after any check. So write keys in Trivet with {@link Transaction#ifHeld(Lease)},
+ * and pass {@link #fencingNumber()} to any other resource that you protect.
  */
 public interface Lease {
     /** Returns the id that names this lease in the HTTP API, in {@link LockStatus} and in the audit log. */
     UUID id();
+
+    /** Returns the lock's key, which is its prefix and its name, such as {@code locks/nightly}. */
+    String key();
 
     /** Returns a number above those of all earlier holders. */
     long fencingNumber();

@@ -17,7 +17,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -52,6 +54,9 @@ public interface TrivetClient {
 
     /** Reads a key with another consistency or timeout. */
     Future<Optional<KeyValue>> get(String key, ReadOptions options);
+
+    /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
+    Future<Map<String, KeyValue>> getAll(Collection<String> keys);
 
     /**
      * Waits until a key exists. The result is empty if the key is still absent after the wait.
@@ -145,6 +150,9 @@ public interface TrivetClient {
 
     /** Returns an empty batch, which sends many operations in few requests. */
     Batch batch();
+
+    /** Returns an empty transaction, which checks, reads and writes several keys at one moment. */
+    Transaction transaction();
 
     /** Returns the lock with this name and a lease of 15 s. */
     default TrivetLock lock(String name) {

@@ -93,6 +93,25 @@ class BlockingClientIT {
     }
 
     @Test
+    void aTransactionWritesOnlyWhileTheLockIsHeld() {
+        Order order = new Order("Zoë", Instant.EPOCH);
+        Lease lease = trivet.lock("shop", LONG).acquire();
+        BlockingTransaction sale =
+                trivet.transaction().ifHeld(lease).putJson("order", order).increment("sold", 1);
+        assertEquals(1, sale.commit().sum("sold"));
+        assertEquals(2, sale.commitAsync().join().sum("sold"));
+        lease.close();
+
+        ConditionFailedException late = assertThrows(ConditionFailedException.class, sale::commit);
+        assertEquals("locks/shop", late.condition().orElseThrow().key());
+        Map<String, KeyValue> state = trivet.getAll(List.of("order", "sold"));
+        assertEquals(order, trivet.parseJson(state.get("order"), Order.class));
+        assertEquals("application/json", state.get("order").contentType());
+        assertEquals("2", state.get("sold").text());
+        assertEquals(state, trivet.async().getAll(state.keySet()).join());
+    }
+
+    @Test
     void anExceptionNamesTheKeyAndTheCaller() {
         WriteOptions never = new WriteOptions().setIfMatch("*");
         Throwable blocking = assertThrows(ConditionFailedException.class, () -> trivet.put("plum", "ripe", never));

@@ -12,7 +12,6 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,86 +36,51 @@ final class BatchBuilder implements Batch {
 
     @Override
     public Future<Optional<KeyValue>> get(String key) {
-        return add(
-                JsonObject.of("op", "get", "key", key),
-                0,
-                WriteCertainty.ofRead(),
-                result -> result.getInteger("status") == 404 ? Optional.empty() : Optional.of(new StoredValue(result)));
+        return add(OperationJson.get(key), WriteCertainty.ofRead(), OperationJson::read);
     }
 
     @Override
     public Future<WriteResult> put(String key, Buffer value, WriteOptions options) {
-        return addValue(write("put", key, options), value, options);
+        return addWrite(OperationJson.write("put", key, value, options), options, OperationJson::written);
     }
 
     @Override
     public Future<WriteResult> restore(
             String key, Buffer value, long version, Instant expiresAt, WriteOptions options) {
-
-        JsonObject json = write("restore", key, options)
+        JsonObject json = OperationJson.write("restore", key, value, options)
                 .put("version", version)
                 .put("expires_at", Objects.toString(expiresAt, null));
-        return addValue(json, value, options);
-    }
-
-    private Future<WriteResult> addValue(JsonObject json, Buffer value, WriteOptions options) {
-        String base64 = Base64.getEncoder().encodeToString(value.getBytes());
-        json.put("value", JsonObject.of("base64", base64)).put("type", options.getContentType());
-        return add(json, base64.length(), WriteCertainty.ofWrite(options.getIdempotencyKey()), BatchBuilder::written);
-    }
-
-    private static WriteResult written(JsonObject result) {
-        return new WriteResult(
-                result.getInteger("status") == 201,
-                result.getString("etag"),
-                result.getLong("version"),
-                result.getLong("fencing_number"),
-                Optional.empty());
+        return addWrite(json, options, OperationJson::written);
     }
 
     @Override
     public Future<Boolean> delete(String key, WriteOptions options) {
-
-        return add(
-                write("delete", key, options),
-                0,
-                WriteCertainty.ofWrite(options.getIdempotencyKey()),
-                result -> result.getInteger("status") != 404);
+        return addWrite(OperationJson.write("delete", key, options), options, OperationJson::existed);
     }
 
     @Override
     public Future<Long> increment(String key, long delta, WriteOptions options) {
-        return add(
-                write("increment", key, options).put("by", delta).put("max", options.getMax()),
-                0,
-                WriteCertainty.ofWrite(options.getIdempotencyKey()),
-                result -> result.getLong("counter"));
+        return addWrite(OperationJson.write("increment", key, options).put("by", delta), options, OperationJson::sum);
     }
 
     @Override
     public Future<WriteResult> touch(String key, Duration ttl, WriteOptions options) {
-        return add(
-                write("touch", key, options).put("ttl", KeyRequests.format(Objects.requireNonNull(ttl, "ttl"))),
-                0,
-                WriteCertainty.ofWrite(options.getIdempotencyKey()),
-                BatchBuilder::written);
+        JsonObject json = OperationJson.write("touch", key, options)
+                .put("ttl", KeyRequests.format(Objects.requireNonNull(ttl, "ttl")));
+        return addWrite(json, options, OperationJson::written);
     }
 
-    private static JsonObject write(String op, String key, WriteOptions options) {
-        OptionsCheck.requireApplicable(op, options);
+    private <T> Future<T> addWrite(JsonObject json, WriteOptions options, Function<JsonObject, T> decoder) {
         OptionsCheck.require(!options.isAcksAll(), "acksAll", "is not available in a batch");
         OptionsCheck.require(options.getTimeout() == null, "timeout", "belongs to the whole batch. Pass it to execute");
-        return JsonObject.of("op", op, "key", key)
-                .put("ttl", KeyRequests.format(options.getTtl()))
-                .put("if_match", options.getIfMatch())
-                .put("if_none_match", options.getIfNoneMatch());
+        return add(OperationJson.withoutNulls(json), WriteCertainty.ofWrite(options.getIdempotencyKey()), decoder);
     }
 
-    private <T> Future<T> add(
-            JsonObject json, int valueBytes, WriteCertainty certainty, Function<JsonObject, T> decoder) {
+    private <T> Future<T> add(JsonObject json, WriteCertainty certainty, Function<JsonObject, T> decoder) {
         requireNotExecuted();
-        int keyBytes = RequestUri.utf8(Objects.requireNonNull(json.getString("key"), "key")).length;
-        json.getMap().values().removeIf(Objects::isNull);
+        int keyBytes = RequestUri.utf8(json.getString("key")).length;
+        JsonObject value = json.getJsonObject("value");
+        int valueBytes = value == null ? 0 : value.getString("base64").length();
         Promise<T> result = dispatcher.callerPromise();
         operations.add(new BatchOperation<>(json, OPERATION_BYTES + keyBytes + valueBytes, certainty, decoder, result));
         return result.future();

@@ -6,6 +6,7 @@ import io.trivet.api.ListOptions;
 import io.trivet.api.LockOptions;
 import io.trivet.api.LockStatus;
 import io.trivet.api.ReadOptions;
+import io.trivet.api.TransactionResult;
 import io.trivet.api.ViewOptions;
 import io.trivet.api.WatchOptions;
 import io.trivet.api.WriteOptions;
@@ -14,6 +15,7 @@ import io.trivet.client.Batch;
 import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
 import io.trivet.client.LeaderElection;
+import io.trivet.client.Transaction;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
@@ -24,7 +26,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Implements {@link TrivetClient}. It reads all arguments on the caller's thread, so callers can reuse them. */
@@ -49,7 +55,7 @@ public final class ClusterClient implements TrivetClient {
     }
 
     /** Returns a view of this client whose calls for keys end when the signal comes. The blocking client needs this. */
-    public TrivetClient cancelledBy(Future<Void> signal) {
+    public ClusterClient cancelledBy(Future<Void> signal) {
         return new ClusterClient(this, signal.map(Problem.local("cancelled", "The call was cancelled.")));
     }
 
@@ -61,6 +67,21 @@ public final class ClusterClient implements TrivetClient {
     @Override
     public Future<Optional<KeyValue>> get(String key, ReadOptions options) {
         return call("get", KeyRequests.get(key, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Map<String, KeyValue>> getAll(Collection<String> keys) {
+        List<String> distinct = keys.stream().distinct().toList();
+        if (distinct.isEmpty()) {
+            return dispatcher.forCaller(Future.succeededFuture(Map.of()));
+        }
+        TransactionCall reads = new TransactionCall(
+                List.of(), distinct.stream().map(OperationJson::get).toList(), null);
+        return call("get-all", reads.request(), null).map(result -> {
+            Map<String, KeyValue> found = new LinkedHashMap<>();
+            distinct.forEach(key -> result.get(key).ifPresent(entry -> found.put(key, entry)));
+            return Collections.unmodifiableMap(found);
+        });
     }
 
     @Override
@@ -132,6 +153,18 @@ public final class ClusterClient implements TrivetClient {
     @Override
     public Batch batch() {
         return new BatchBuilder(dispatcher, cancelled);
+    }
+
+    @Override
+    public Transaction transaction() {
+        return new TransactionBuilder(this);
+    }
+
+    /** Commits a transaction from any view of this client, so that the blocking client can cancel a single commit. */
+    public Future<TransactionResult> commit(Transaction transaction, WriteOptions options) {
+        TransactionCall commit = ((TransactionBuilder) transaction).toCall(options);
+        return call("transaction", commit.request(), options.getTimeout())
+                .recover(failure -> Future.failedFuture(commit.explain(failure)));
     }
 
     @Override

@@ -14,7 +14,7 @@ final class NodeRequest<T> {
     enum Kind {
         /** A small operation on one key, which normally takes milliseconds. */
         QUICK,
-        /** A large value, list, batch or admin command, which may need most of the timeout. */
+        /** A large value, list, batch, transaction or admin command, which may need most of the timeout. */
         SLOW,
         /** A question about the cluster that is cheap to repeat. It has no timeout parameter. */
         STATUS
@@ -32,6 +32,9 @@ final class NodeRequest<T> {
 
     /** The key whose leader should get the request, or null for any node. */
     String key;
+
+    /** Like {@link #key}, for a request on several keys. Its response says nothing about a leader. */
+    String routingHint;
 
     /** The only address that may get the request, or null. */
     String address;

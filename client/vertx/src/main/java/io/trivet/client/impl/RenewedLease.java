@@ -158,6 +158,11 @@ final class RenewedLease implements Lease {
     }
 
     @Override
+    public String key() {
+        return spec.key();
+    }
+
+    @Override
     public long fencingNumber() {
         return grant.fencingNumber();
     }

@@ -134,7 +134,7 @@ final class RetryingCall<T> {
             return client.nodes().seed(request.address);
         }
         noteOpenAttempts();
-        return client.nodes().choose(request.key, failed.nodes());
+        return client.nodes().choose(request.key != null ? request.key : request.routingHint, failed.nodes());
     }
 
     private void noteOpenAttempts() {

@@ -10,15 +10,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.Consistency;
+import io.trivet.api.FailedCondition;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
+import io.trivet.api.LockOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.ReadOptions;
+import io.trivet.api.TransactionResult;
 import io.trivet.api.TrivetException;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.Batch;
+import io.trivet.client.Lease;
+import io.trivet.client.Transaction;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
@@ -90,6 +95,84 @@ class ClientOperationsIT {
         assertEquals("content-too-large", refusal(client.put("a", "v".repeat(3 << 20))));
         assertEquals("no-such-worker", refusal(client.admin().drain("nobody")));
         assertEquals("not-confirmed", refusal(client.admin().recover(List.of("w1"), null)));
+    }
+
+    @Test
+    void commitsATransaction(TrivetClient client) {
+        String etag = client.put("plan", "v1").await().etag();
+        client.put("draft", "x").await();
+        Lease lease = client.lock("a/job", new LockOptions().setPrefix("shop/locks/"))
+                .acquire(MINUTE)
+                .await();
+        TransactionResult result = client.transaction()
+                .ifHeld(lease)
+                .ifMatch("plan", etag)
+                .ifPresent("draft")
+                .ifVersion("draft", 1)
+                .ifAbsent("runs")
+                .put("plan", "v2", new WriteOptions().setTtl(MINUTE))
+                .get("plan")
+                .get("nobody")
+                .delete("draft")
+                .delete("nobody")
+                .increment("runs", 5)
+                .commit()
+                .await();
+
+        assertEquals("v1", result.get("plan").orElseThrow().text());
+        assertEquals(Optional.empty(), result.get("nobody"));
+        assertEquals(List.of(true, false), List.of(result.deleted("draft"), result.deleted("nobody")));
+        assertEquals(5, result.sum("runs"));
+        Map<String, KeyValue> after =
+                client.getAll(List.of("runs", "draft", "plan", "runs")).await();
+        assertEquals(List.of("runs", "plan"), List.copyOf(after.keySet()));
+        KeyValue plan = after.get("plan");
+        assertEquals(
+                List.of("v2", "text/plain", result.written("plan").etag(), true),
+                List.of(
+                        plan.text(),
+                        plan.contentType(),
+                        plan.etag(),
+                        plan.expiresAt().isPresent()));
+    }
+
+    @Test
+    void aDeclinedTransactionChangesNothing(TrivetClient client) {
+        client.put("text", "x").await();
+        Lease released = client.lock("job").acquire(MINUTE).await();
+        released.release().await();
+        Transaction late = client.transaction()
+                .ifAbsent("a")
+                .ifHeld(released)
+                .put("a", "1")
+                .get("text");
+        FailedCondition failed = assertThrows(ConditionFailedException.class, late.commit()::await)
+                .condition()
+                .orElseThrow();
+
+        assertEquals(List.of(1, "locks/job"), List.of(failed.index(), failed.key()));
+        assertEquals("x", failed.reads().get("text").orElseThrow().text());
+        assertEquals(
+                "not-a-number",
+                refusal(client.transaction().put("a", "1").increment("text", 1).commit()));
+        assertEquals(Optional.empty(), client.get("a").await());
+        assertEquals(
+                "content-too-large",
+                refusal(client.getAll(
+                        IntStream.range(0, 129).mapToObj(i -> "k" + i).toList())));
+    }
+
+    @Test
+    void aRepeatedTransactionIsReplayed(TrivetClient client) {
+        WriteOptions same = new WriteOptions().setIdempotencyKey(new IdempotencyKeys().next(0));
+        Transaction transfer =
+                client.transaction().increment("a", -1).increment("b", 1).get("c");
+        transfer.commit(same).await();
+        TransactionResult again = transfer.commit(same).await();
+
+        assertTrue(again.replayed());
+        assertThrows(IllegalStateException.class, () -> again.get("c"));
+        assertEquals(2, transfer.commit().await().sum("b"));
     }
 
     @Test

@@ -1,0 +1,109 @@
+package io.trivet.client.impl;
+
+import io.trivet.api.TransactionResult;
+import io.trivet.api.WriteOptions;
+import io.trivet.client.Transaction;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Implements {@link Transaction}. It encodes the conditions and operations, and {@link TransactionCall} sends them. */
+final class TransactionBuilder implements Transaction {
+    private final ClusterClient client;
+    private final List<JsonObject> conditions = new ArrayList<>();
+    private final List<JsonObject> operations = new ArrayList<>();
+
+    TransactionBuilder(ClusterClient client) {
+        this.client = client;
+    }
+
+    /** A lock is the same wherever its key is split into prefix and name. Only the first slash always leaves a name. */
+    @Override
+    public Transaction ifHeld(String lockKey, UUID leaseId) {
+        int nameStart = OperationJson.checked(lockKey).indexOf('/') + 1;
+        OptionsCheck.require(
+                nameStart > 0 && nameStart < lockKey.length(), "lockKey", "needs a prefix and a name, as in locks/job");
+        conditions.add(JsonObject.of("lock", lockKey.substring(nameStart), "lease", leaseId.toString())
+                .put("prefix", lockKey.substring(0, nameStart)));
+        return this;
+    }
+
+    @Override
+    public Transaction ifAbsent(String key) {
+        return require(key, "if_none_match", "*");
+    }
+
+    @Override
+    public Transaction ifMatch(String key, String etag) {
+        return require(key, "if_match", Objects.requireNonNull(etag, "etag"));
+    }
+
+    @Override
+    public Transaction ifVersion(String key, long version) {
+        return require(key, "version", version);
+    }
+
+    private Transaction require(String key, String test, Object expected) {
+        conditions.add(JsonObject.of("key", OperationJson.checked(key), test, expected));
+        return this;
+    }
+
+    @Override
+    public Transaction get(String key) {
+        operations.add(OperationJson.get(key));
+        return this;
+    }
+
+    @Override
+    public Transaction put(String key, String value, WriteOptions options) {
+        String type = Objects.requireNonNullElse(options.getContentType(), "text/plain");
+        return put(key, Buffer.buffer(value), new WriteOptions(options).setContentType(type));
+    }
+
+    @Override
+    public Transaction put(String key, Buffer value, WriteOptions options) {
+        return addWrite(OperationJson.write("put", key, value, options), options);
+    }
+
+    @Override
+    public Transaction delete(String key) {
+        WriteOptions none = new WriteOptions();
+        return addWrite(OperationJson.write("delete", key, none), none);
+    }
+
+    @Override
+    public Transaction increment(String key, long delta, WriteOptions options) {
+        return addWrite(OperationJson.write("increment", key, options).put("by", delta), options);
+    }
+
+    private Transaction addWrite(JsonObject write, WriteOptions options) {
+        requireAvailable(options);
+        String rule = "belongs to the whole transaction. Pass it to commit";
+        OptionsCheck.require(options.getTimeout() == null, "timeout", rule);
+        OptionsCheck.require(options.getIdempotencyKey() == null, "idempotencyKey", rule);
+        operations.add(OperationJson.withoutNulls(write));
+        return this;
+    }
+
+    private static void requireAvailable(WriteOptions options) {
+        String rule = "is not available in a transaction";
+        OptionsCheck.require(options.getIfMatch() == null, "ifMatch", rule + ". Call the method ifMatch");
+        OptionsCheck.require(options.getIfNoneMatch() == null, "ifNoneMatch", rule + ". Call the method ifAbsent");
+        OptionsCheck.require(!options.isAcksAll(), "acksAll", rule);
+    }
+
+    @Override
+    public Future<TransactionResult> commit(WriteOptions options) {
+        return client.commit(this, options);
+    }
+
+    TransactionCall toCall(WriteOptions options) {
+        OptionsCheck.requireApplicable("commit", options);
+        requireAvailable(options);
+        return new TransactionCall(List.copyOf(conditions), List.copyOf(operations), options.getIdempotencyKey());
+    }
+}
