@@ -1,6 +1,7 @@
 package io.trivet.cli;
 
 import io.trivet.api.KeyValue;
+import io.trivet.api.WriteResult;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -25,6 +26,10 @@ final class EntryFormat {
                 .put("version", entry.version());
         entry.expiresAt().ifPresent(time -> json.put("expires_at", time.toString()));
         return json;
+    }
+
+    static JsonObject json(String key, WriteResult put) {
+        return JsonObject.of("key", key, "created", put.created(), "etag", put.etag(), "version", put.version());
     }
 
     static String text(KeyValue entry) {

@@ -22,6 +22,11 @@ import picocli.CommandLine.Parameters;
 final class KeyCommands {
     private KeyCommands() {}
 
+    /** A shell removes the quotes of an ETag that was pasted. */
+    static String quoted(String etag) {
+        return etag != null && etag.matches("[\\w-]+") ? '"' + etag + '"' : etag;
+    }
+
     abstract static class OnKey extends ClientCommand {
         @Parameters(index = "0", paramLabel = "KEY", description = "Up to 1,024 bytes of UTF-8.")
         String key;
@@ -45,11 +50,7 @@ final class KeyCommands {
         private UUID idempotencyKey;
 
         WriteOptions options() {
-            // A shell removes the quotes of an ETag that was pasted.
-            boolean bare = ifMatch != null && ifMatch.matches("[\\w-]+");
-            return new WriteOptions()
-                    .setIfMatch(bare ? '"' + ifMatch + '"' : ifMatch)
-                    .setIdempotencyKey(idempotencyKey);
+            return new WriteOptions().setIfMatch(quoted(ifMatch)).setIdempotencyKey(idempotencyKey);
         }
 
         /** The server's message about a failed condition names HTTP headers, and covers all conditions at once. */
@@ -146,17 +147,7 @@ final class KeyCommands {
             }
             WriteResult result =
                     await(value == null ? client.put(key, readValue(), options) : client.put(key, value, options));
-            return done(
-                    JsonObject.of(
-                            "key",
-                            key,
-                            "created",
-                            result.created(),
-                            "etag",
-                            result.etag(),
-                            "version",
-                            result.version()),
-                    (result.created() ? "Created '" : "Replaced '") + key + "'.");
+            return done(EntryFormat.json(key, result), (result.created() ? "Created '" : "Replaced '") + key + "'.");
         }
 
         private Buffer readValue() {

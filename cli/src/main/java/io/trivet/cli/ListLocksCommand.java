@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.trivet.api.LockOptions;
 import io.trivet.api.LockStatus;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -12,8 +13,11 @@ import picocli.CommandLine.Option;
         description = "Lists the locks in use, with their holders and waiters.",
         footer = {"  trivet locks", "  trivet locks --prefix shop/locks/ -o json"})
 final class ListLocksCommand extends ClientCommand {
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the locks' keys. Default: locks/.")
-    private String prefix = "locks/";
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "The prefix of the locks' keys. Default: ${DEFAULT-VALUE}.")
+    private String prefix = new LockOptions().getPrefix();
 
     @Override
     int run() {

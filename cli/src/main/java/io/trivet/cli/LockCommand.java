@@ -21,8 +21,9 @@ import picocli.CommandLine.Spec;
         customSynopsis = "trivet lock [OPTIONS] NAME -- COMMAND...",
         description = {
             "Runs a command while holding a lock.",
-            "The command gets TRIVET_FENCING_NUMBER, and you get its exit code. If the lock",
-            "is lost, the command and its descendants are stopped, and the exit code is 7."
+            "The command gets TRIVET_FENCING_NUMBER, and TRIVET_LEASE for 'trivet txn'. You",
+            "get its exit code. If the lock is lost, the command and its descendants are",
+            "stopped, and the exit code is 7."
         },
         footer = {
             "  trivet lock nightly -- ./backup.sh --full",
@@ -62,8 +63,11 @@ final class LockCommand extends ClientCommand {
             description = "The time between TERM and KILL, up to a tenth of the lease. Default: a tenth.")
     private Duration killAfter;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "The prefix of the lock's key. Default: locks/.")
-    private String prefix = "locks/";
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "The prefix of the lock's key. Default: ${DEFAULT-VALUE}.")
+    private String prefix = new LockOptions().getPrefix();
 
     @Option(names = "--permits", paramLabel = "N", description = "Admits this many holders at a time. Default: 1.")
     private int permits = 1;
@@ -100,7 +104,7 @@ final class LockCommand extends ClientCommand {
                 // Closing the client leaves the lock's queue.
                 return interrupted.join();
             }
-            child = new SupervisedCommand(command, acquired.await().fencingNumber());
+            child = new SupervisedCommand(command, acquired.await());
         }
         return supervise(acquired.result());
     }

@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.trivet.client.Lease;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -22,9 +23,10 @@ final class SupervisedCommand {
     private final PrintWriter relayInput;
     private final Process process;
 
-    SupervisedCommand(List<String> command, long fencingNumber) {
+    SupervisedCommand(List<String> command, Lease lease) {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("TRIVET_FENCING_NUMBER", Long.toString(fencingNumber));
+        builder.environment().put("TRIVET_FENCING_NUMBER", Long.toString(lease.fencingNumber()));
+        builder.environment().put("TRIVET_LEASE", lease.key() + ":" + lease.id());
         // The launcher script replaces LC_ALL, and the command must get the user's value.
         String locale = System.getProperty("trivet.locale");
         if (locale != null) {

@@ -47,6 +47,7 @@ public final class TrivetCli {
         commands.put("put", KeyCommands.Put::new);
         commands.put("delete", KeyCommands.Delete::new);
         commands.put("increment", KeyCommands.Increment::new);
+        commands.put("txn", TransactionCommand::new);
         commands.put("list", ListKeysCommand::new);
         commands.put("count", CountKeysCommand::new);
         commands.put("watch", WatchKeysCommand::new);

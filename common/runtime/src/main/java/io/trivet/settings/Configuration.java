@@ -23,8 +23,14 @@ public final class Configuration {
     private static final int MAX_TYPOS = 3;
 
     /** These belong to the command line. In particular, a client's token must never become an operator's token. */
-    private static final Set<String> CLIENT_VARIABLES =
-            Set.of("TRIVET_URL", "TRIVET_TOKEN", "TRIVET_CACERT", "TRIVET_CERT", "TRIVET_KEY", "TRIVET_FENCING_NUMBER");
+    private static final Set<String> CLIENT_VARIABLES = Set.of(
+            "TRIVET_URL",
+            "TRIVET_TOKEN",
+            "TRIVET_CACERT",
+            "TRIVET_CERT",
+            "TRIVET_KEY",
+            "TRIVET_FENCING_NUMBER",
+            "TRIVET_LEASE");
 
     private final Map<String, String> values;
     private final boolean ignoredClientToken;

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -69,6 +70,40 @@ class CliKeysIT {
         trivet("put a 7 --if-match " + etag.replace("\"", "")).exits(0);
         assertTrue(trivet("delete a --if-match " + etag).exits(4).err().contains("has another ETag"));
         assertEquals("2\n", trivet("increment a -5").out());
+    }
+
+    @Test
+    void runsTransactions() {
+        String order = "txn if-absent order put order put ttl 1h content-type text/csv increment stock -1 get order";
+        assertEquals("stock\t-1\norder\n", trivet(order).out());
+        assertEquals(
+                "The condition 'if-absent order' has failed. Nothing was changed.\n",
+                trivet(order).exits(4).err());
+        trivet("txn delete order increment stock 9 max 5").exits(4);
+        trivet("txn delete stock increment order 1").exits(5);
+        assertEquals(
+                "order\tput\nstock\t-1\n", trivet("txn get order get stock").out());
+
+        JsonObject stored = trivet("txn get order -o json").json();
+        assertEquals("text/csv", stored.getString("type"));
+        assertTrue(stored.containsKey("expires_at"));
+        String etag = stored.getString("etag").replace("\"", "");
+        assertEquals(
+                """
+                {"op":"delete","key":"order","deleted":true}
+                {"op":"get","key":"b","absent":true}
+                """,
+                trivet("txn -o json if-match order " + etag + " if-version stock 1 if-present stock delete order get b")
+                        .out());
+    }
+
+    @Test
+    void aReplayedTransactionPrintsNoGets() {
+        UUID key = new UUID(System.currentTimeMillis() << 16 | 0x7000, Long.MIN_VALUE);
+        String line = "txn --idempotency-key " + key + " increment a 1 get b";
+        trivet(line).exits(0);
+        assertEquals(0, trivet(line).exits(1).bytes().length);
+        assertEquals("1", trivet("get a").out());
     }
 
     @Test

@@ -97,13 +97,16 @@ class CliProcessIT {
     @Test
     void lockPassesStreamsSignalsAndTheExitCode(TrivetClient client) throws Exception {
         BufferedReader out =
-                start("lock grün -- sh -c 'trap \"exit 42\" TERM; sleep 300 & echo € $LC_ALL $TRIVET_FENCING_NUMBER;"
-                        + " read signal; kill -s $signal $PPID; wait'");
+                start("lock grün -- sh -c 'trap \"exit 42\" TERM; sleep 300 & echo € $LC_ALL $TRIVET_FENCING_NUMBER"
+                        + " $TRIVET_LEASE; read signal; kill -s $signal $PPID; wait'");
         String line = out.readLine();
-        assertTrue(line.matches("€ C \\d+"), line);
+        assertTrue(line.matches("€ C \\d+ \\S+"), line);
+        String write = "txn --timeout 30s if-held " + line.split(" ")[3] + " put a 1";
+        CliRun.of(url, "", new byte[0], write).exits(0);
         assertTrue(client.lock("grün").tryAcquire().await().isEmpty());
         process.outputWriter().append("TERM\n").flush();
         assertEquals(42, process.waitFor());
+        CliRun.of(url, "", new byte[0], write).exits(4);
         assertTrue(client.lock("grün").tryAcquire().await().isPresent());
     }
 

@@ -23,6 +23,11 @@ class CliUsageTest {
         frobnicate | Unknown command 'frobnicate'.
         put a 1 --tll=1h | Unknown option '--tll'. Did you mean '--ttl'?
         increment n 1.5 | Invalid value for AMOUNT: '1.5' is not a 64-bit integer.
+        txn put a | The VALUE of 'put' is missing.
+        txn put a 1 max 2 | Expected a condition or an operation, but found 'max'.
+        txn increment a get b | 'get' is not a valid AMOUNT for 'increment'.
+        txn put a 1 ttl soon | 'soon' is not a valid TIME for 'ttl'.
+        txn if-held job:1-1-1-1-1 | 'job:1-1-1-1-1' is not a valid LEASE for 'if-held'.
         put a --ttl 1h3 | Invalid value for option '--ttl': '1h3' is not a duration such as 500ms, 30s, 1h30m or 7d.
         put a --ttl 36500d1ms | Invalid value for option '--ttl': '36500d1ms' is longer than 36500d.
         """)
@@ -46,6 +51,13 @@ class CliUsageTest {
                 .exits(0)
                 .out();
         assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
+    }
+
+    @Test
+    void theHelpShowsTheDefaultPrefixOfLocks() {
+        String help =
+                CliRun.of("http://127.0.0.1:1", "", new byte[0], "locks -h").out();
+        assertTrue(help.replaceAll("\\s+", " ").contains("Default: locks/."), help);
     }
 
     @Test
