@@ -62,6 +62,11 @@ final class ChaosLoad {
                 loop.vertx(), shortTimeout, ports, ports.at(0), recorders, shortTimeout::isClosed);
     }
 
+    /** The bank shares the nodes and the response counts with this load. */
+    BankLoad createBank(SplittableRandom bankRandom) {
+        return new BankLoad(loop, longTimeout, shortTimeout, bankRandom);
+    }
+
     void start() {
         ports.all().forEach(this::nodeUp);
     }

@@ -1,5 +1,6 @@
 package io.trivet.system.chaos;
 
+import io.trivet.system.check.BankLedger;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
@@ -27,6 +28,11 @@ public final class ChaosRun implements AutoCloseable {
 
     private static final int CONNECTIONS_PER_NODE = 32;
 
+    // A run with fewer successes for each minute of faults has checked too little of the bank.
+    private static final int MIN_TRANSFERS = 100;
+    private static final int MIN_READS = 5;
+    private static final int MIN_BACKUPS = 2;
+
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
     private final TestHttpClient http = new TestHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, LONG_TIMEOUT_MILLIS);
@@ -37,6 +43,8 @@ public final class ChaosRun implements AutoCloseable {
     private final long seed;
     private final Path logs;
     private final ChaosLoad load;
+    private final BankLoad bank;
+    private final BankBackups backups;
     private final DatabaseChecker databases;
     private final ClusterInspector inspector;
     private final ChaosScheduler scheduler;
@@ -50,7 +58,8 @@ public final class ChaosRun implements AutoCloseable {
         this.seed = seed;
         this.logs = logs;
         SplittableRandom random = new SplittableRandom(seed);
-        load = new ChaosLoad(loop, http, shortTimeoutHttp, new NodeRotation(target.nodes()), recorder, random.split());
+        NodeRotation nodes = new NodeRotation(target.nodes());
+        load = new ChaosLoad(loop, http, shortTimeoutHttp, nodes, recorder, random.split());
         databases = new DatabaseChecker(loop.vertx(), target);
         inspector = new ClusterInspector(loop, http, target);
         Optional<MembershipFaults> membership =
@@ -58,6 +67,8 @@ public final class ChaosRun implements AutoCloseable {
         ChaosFaultGenerator faults = new ChaosFaultGenerator(
                 target, new DrainFaults(loop, http, target, inspector), membership, random.split());
         scheduler = new ChaosScheduler(faults, inspector, progress, random.split());
+        bank = load.createBank(random.split());
+        backups = new BankBackups(loop.vertx(), nodes, progress);
     }
 
     public void run(Duration time) throws IOException {
@@ -67,10 +78,19 @@ public final class ChaosRun implements AutoCloseable {
             progress.log(
                     "The cluster is ready. Network faults: %s. Clock jumps: %s.",
                     target.network().isPresent() ? "on" : "off", target.clocks().isPresent() ? "on" : "off");
+            bank.start();
+            backups.start();
             load.start();
-            scheduler.run(time, load::check);
+            scheduler.run(time, this::check);
             progress.log("All faults are repaired: %s.", load.summary());
-            verify();
+            BankLoad.Counts counts = bank.counts();
+            int checkedBackups = backups.checked();
+            progress.log("The bank: %s; %d backups.", counts, checkedBackups);
+            String history = verify();
+            assertEnough("transfers", counts.transfers(), MIN_TRANSFERS * time.toMinutes());
+            assertEnough("reads of all accounts", counts.reads(), MIN_READS * time.toMinutes());
+            assertEnough("backups", checkedBackups, MIN_BACKUPS * time.toMinutes());
+            progress.log("PASSED with seed %d: %s.", seed, history);
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());
             target.saveDiagnostics(logs);
@@ -80,23 +100,44 @@ public final class ChaosRun implements AutoCloseable {
         }
     }
 
-    /** The cluster must recover under load. Its databases are compared after the clients have stopped. */
-    private void verify() {
-        inspector.awaitSettled();
+    private void check() {
         load.check();
+        bank.check();
+        backups.check();
+    }
+
+    private static void assertEnough(String what, int found, long least) {
+        if (found < least) {
+            throw new AssertionError(
+                    "Only %d %s succeeded during the faults. The run needs %d.".formatted(found, what, least));
+        }
+    }
+
+    /**
+     * The cluster must recover under load. Its databases are compared after the clients have stopped. Returns a summary
+     * of the history.
+     */
+    private String verify() {
+        inspector.awaitSettled();
+        check();
         load.stop();
+        backups.stop();
+        bank.stop();
         load.writeAll();
         Map<String, String> values = load.readAll();
+        Map<String, String> balances = bank.verify();
         inspector.awaitSettled();
         databases.awaitEqualDigests(inspector.partitions());
         databases.awaitThreeReplicas(ChaosLoad.PREFIX, values);
+        databases.awaitThreeReplicas(BankLedger.ACCOUNT_PREFIX, balances);
         progress.log("%,d keys exist, each on exactly three workers. All replica digests match.", values.size());
         progress.log("Faults: %s.", new TreeMap<>(scheduler.counts()));
-        progress.log("PASSED with seed %d: %s.", seed, recorder.assertLinearizable(CHECK_TIMEOUT));
+        return recorder.assertLinearizable(CHECK_TIMEOUT);
     }
 
     @Override
     public void close() {
+        backups.close();
         http.close();
         shortTimeoutHttp.close();
         loop.close();

@@ -20,6 +20,8 @@ import java.util.function.BooleanSupplier;
  * idempotency key across retries.
  */
 public final class RetriedOperation {
+    public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
     /** Shorter than the 30 s for which an idempotency key is valid. */
     private static final long LIMIT_NANOS = 20_000_000_000L;
 
@@ -59,12 +61,12 @@ public final class RetriedOperation {
     private int attempts;
     private boolean unknown;
 
-    RetriedOperation(Sender sender, Request request) {
+    public RetriedOperation(Sender sender, Request request) {
         this.sender = sender;
         this.request = request;
     }
 
-    Future<Completion> run() {
+    public Future<Completion> run() {
         NodeUnderTest node = sender.ports.after(sender.home, attempts);
         attempts++;
         return sender.http.send(node, request).transform((answer, failure) -> {
@@ -83,8 +85,9 @@ public final class RetriedOperation {
         });
     }
 
+    /** The method does not tell, because a transaction that only reads is a POST. */
     private boolean isRead() {
-        return request.method().equals(HttpMethod.GET);
+        return !request.headers().containsKey(IDEMPOTENCY_KEY);
     }
 
     private Future<Completion> failed(NodeUnderTest node, Throwable failure) {

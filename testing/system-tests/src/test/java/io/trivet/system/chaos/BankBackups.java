@@ -1,0 +1,124 @@
+package io.trivet.system.chaos;
+
+import io.trivet.api.TrivetException;
+import io.trivet.backup.BackupException;
+import io.trivet.backup.BackupJob;
+import io.trivet.backup.BackupSource;
+import io.trivet.backup.ProgressListener;
+import io.trivet.backup.storage.BackupLocation;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.trivet.system.check.BankLedger;
+import io.trivet.system.load.NodeRotation;
+import io.trivet.system.support.ProgressLog;
+import io.trivet.system.support.TimedWait;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Takes one backup after another, as {@code trivet backup} does, and checks the sum of the accounts in each file. */
+final class BankBackups implements ProgressListener, AutoCloseable {
+    /** Each backup replaces the previous one, so a wrong backup remains for inspection. */
+    private static final Path FILE = Path.of("target", "chaos-backups", "bank.backup");
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final Vertx vertx;
+    private final NodeRotation nodes;
+    private final ProgressLog progress;
+    private final BackupLocation location = BackupLocation.parse(FILE.toString(), Map.of());
+    private final AtomicInteger checked = new AtomicInteger();
+    private CompletableFuture<Void> task = CompletableFuture.completedFuture(null);
+    private volatile boolean running = true;
+
+    BankBackups(Vertx vertx, NodeRotation nodes, ProgressLog progress) {
+        this.vertx = vertx;
+        this.nodes = nodes;
+        this.progress = progress;
+    }
+
+    void start() throws IOException {
+        Files.createDirectories(FILE.getParent());
+        task = CompletableFuture.runAsync(this::run, work -> {
+            Thread thread = new Thread(work, "bank-backups");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    private void run() {
+        while (running) {
+            if (save()) {
+                BankLedger.checkSum("The backup " + FILE.toAbsolutePath(), balances());
+                checked.incrementAndGet();
+            }
+            TimedWait.sleep(PAUSE);
+        }
+    }
+
+    /** Returns false if the faults prevented the backup. */
+    private boolean save() {
+        TrivetClientOptions options = new TrivetClientOptions();
+        nodes.all().forEach(node -> options.addAddress("http://127.0.0.1:" + node.port()));
+        TrivetClient client = TrivetClient.create(vertx, options);
+        try {
+            new BackupJob(vertx, client, "", this).run(location, FILE.getParent(), 0);
+            return true;
+        } catch (BackupException | TrivetException failure) {
+            progress.log("A backup failed: %s", failure.getMessage());
+            return false;
+        } finally {
+            client.close();
+        }
+    }
+
+    private Map<String, Long> balances() {
+        Map<String, Long> balances = new HashMap<>();
+        BackupSource.of(location, "").read(entry -> {
+            if (entry.key().startsWith(BankLedger.ACCOUNT_PREFIX)) {
+                balances.put(entry.key(), Long.valueOf(new String(entry.value(), StandardCharsets.UTF_8)));
+            }
+        });
+        return balances;
+    }
+
+    /** Fails if a backup was wrong. */
+    void check() {
+        if (task.isDone()) {
+            TimedWait.join(TIMEOUT, task);
+        }
+    }
+
+    int checked() {
+        return checked.get();
+    }
+
+    /** Waits for the current backup and its check. */
+    void stop() {
+        running = false;
+        TimedWait.join(TIMEOUT, task);
+    }
+
+    @Override
+    public void update(String step, long done, long total, String unit) {
+        // The steps of so many backups would hide the faults in the log.
+    }
+
+    @Override
+    public void note(String message) {
+        progress.log("Backup: %s", message);
+    }
+
+    @Override
+    public void close() {
+        running = false;
+    }
+}

@@ -1,0 +1,240 @@
+package io.trivet.system.chaos;
+
+import static io.trivet.system.check.BankLedger.ACCOUNTS;
+
+import io.trivet.core.data.OperationId;
+import io.trivet.fixture.Waits;
+import io.trivet.system.check.BankLedger;
+import io.trivet.system.check.BankLedger.Transfer;
+import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.TestHttpClient.Request;
+import io.trivet.system.load.RetriedOperation;
+import io.trivet.system.load.RetriedOperation.Completion;
+import io.trivet.system.load.RetriedOperation.Kind;
+import io.trivet.system.load.RetriedOperation.Sender;
+import io.trivet.system.support.ParallelJobs;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Moves money between accounts with transactions, and checks their sum with transactions that read all of them. */
+final class BankLoad {
+    private static final int CLIENTS = 8;
+    private static final long TRANSFER_PAUSE_MILLIS = 10;
+    /** A read of all accounts can block all transfers while it runs. */
+    private static final long READ_PAUSE_MILLIS = 500;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private final ClientEventLoop loop;
+    private final Sender longTimeout;
+    private final Sender shortTimeout;
+    private final SplittableRandom random;
+    private final BankLedger ledger = new BankLedger();
+    private final List<Future<Void>> ends = new ArrayList<>();
+    private final Map<Kind, Integer> transfers = new EnumMap<>(Kind.class);
+    private int replays;
+    private int reads;
+    private int failedReads;
+    private volatile boolean running = true;
+
+    /** @param replays the confirmed transfers whose response came from a retry */
+    record Counts(int transfers, int replays, int unknown, int notDone, int reads, int failedReads) {
+        @Override
+        public String toString() {
+            return "%,d transfers (%d replayed), %d unknown, %d not done; %,d reads of all accounts, %d failed"
+                    .formatted(transfers, replays, unknown, notDone, reads, failedReads);
+        }
+    }
+
+    BankLoad(ClientEventLoop loop, Sender longTimeout, Sender shortTimeout, SplittableRandom random) {
+        this.loop = loop;
+        this.longTimeout = longTimeout;
+        this.shortTimeout = shortTimeout;
+        this.random = random;
+    }
+
+    /** Opens the accounts and starts the clients. */
+    void start() {
+        await("opening the accounts", () -> addToAll(BankLedger.OPENING_BALANCE));
+        ends.addAll(loop.call(() -> {
+            List<Future<Void>> started = new ArrayList<>();
+            for (int i = 0; i < CLIENTS; i++) {
+                TransferClient client = new TransferClient(i % 2 == 0 ? longTimeout : shortTimeout);
+                started.add(repeat(TRANSFER_PAUSE_MILLIS, client::transfer));
+            }
+            started.add(repeat(READ_PAUSE_MILLIS, this::checkSum));
+            return started;
+        }));
+    }
+
+    private Future<Void> repeat(long pauseMillis, Supplier<Future<?>> step) {
+        Promise<Void> end = Promise.promise();
+        repeat(pauseMillis, step, end);
+        return end.future();
+    }
+
+    private void repeat(long pauseMillis, Supplier<Future<?>> step, Promise<Void> end) {
+        if (running) {
+            step.get()
+                    .onSuccess(done -> loop.vertx().setTimer(pauseMillis, id -> repeat(pauseMillis, step, end)))
+                    .onFailure(end::fail);
+        } else {
+            end.complete();
+        }
+    }
+
+    /** Fails if any client has received an invalid response. */
+    void check() {
+        ends.stream().filter(Future::failed).forEach(end -> Waits.await("the bank's clients", TIMEOUT, end));
+    }
+
+    Counts counts() {
+        return loop.call(() -> new Counts(
+                transfers.getOrDefault(Kind.DONE, 0),
+                replays,
+                transfers.getOrDefault(Kind.UNKNOWN, 0),
+                transfers.getOrDefault(Kind.NOT_DONE, 0),
+                reads,
+                failedReads));
+    }
+
+    void stop() {
+        running = false;
+        Waits.await("stopping the bank's clients", TIMEOUT, Future.join(ends));
+    }
+
+    /** Compares all counters and balances with the ledger, after {@link #stop}. Returns the accounts' values. */
+    Map<String, String> verify() {
+        // Successful reads do not prove that writes are available.
+        await("writing all accounts", () -> addToAll(0));
+        List<String> counters = ledger.counters();
+        await("reading the counters", () -> ParallelJobs.run(counters.size(), CLIENTS, i -> verify(counters.get(i))));
+        Map<String, Long> balances =
+                numbers(await("reading all accounts", () -> read(ACCOUNTS).map(BankLoad::requireDone)));
+        ledger.checkFinalBalances(balances);
+        Map<String, String> values = new HashMap<>();
+        balances.forEach((account, balance) -> values.put(account, balance.toString()));
+        return values;
+    }
+
+    private Future<?> verify(String counter) {
+        return read(List.of(counter)).map(completion -> {
+            ledger.checkFinalCounter(counter, numbers(requireDone(completion)).getOrDefault(counter, 0L));
+            return completion;
+        });
+    }
+
+    private Future<?> checkSum() {
+        return read(ACCOUNTS).map(completion -> {
+            if (completion.kind() == Kind.DONE) {
+                BankLedger.checkSum("A read through " + completion.through(), numbers(completion));
+                reads++;
+            } else {
+                failedReads++;
+            }
+            return completion;
+        });
+    }
+
+    private Future<?> addToAll(long amount) {
+        return write(longTimeout, ACCOUNTS.stream().map(account -> increment(account, amount)))
+                .map(BankLoad::requireDone);
+    }
+
+    private Future<Completion> read(List<String> keys) {
+        return send(longTimeout, Map.of(), keys.stream().map(key -> JsonObject.of("op", "get", "key", key)));
+    }
+
+    private Future<Completion> write(Sender sender, Stream<JsonObject> operations) {
+        OperationId id = OperationId.of(System.currentTimeMillis(), random.nextLong(), random.nextLong());
+        return send(sender, Map.of(RetriedOperation.IDEMPOTENCY_KEY, id.toString()), operations);
+    }
+
+    /** Starts at a random node, so that every fault of a node interrupts transactions. */
+    private Future<Completion> send(Sender sender, Map<String, String> headers, Stream<JsonObject> operations) {
+        String body = JsonObject.of("operations", new JsonArray(operations.toList())).encode();
+        Sender through = sender.at(sender.ports().at(random.nextInt()));
+        return new RetriedOperation(through, new Request(HttpMethod.POST, "/v1/txn", headers, body)).run();
+    }
+
+    private <T> T await(String what, Supplier<Future<T>> action) {
+        return Waits.await(what, TIMEOUT, loop.submit(action));
+    }
+
+    private static JsonObject increment(String key, long by) {
+        return JsonObject.of("op", "increment", "key", key, "by", by);
+    }
+
+    private static Completion requireDone(Completion completion) {
+        if (completion.kind() != Kind.DONE) {
+            throw new GuaranteeViolation("A transaction of the bank failed without a fault: %s", completion);
+        }
+        return completion;
+    }
+
+    /** Returns the values of the keys that exist. */
+    private static Map<String, Long> numbers(Completion completion) {
+        Map<String, Long> numbers = new HashMap<>();
+        new JsonObject(completion.answer().content())
+                .getJsonArray("results").stream()
+                        .map(JsonObject.class::cast)
+                        .filter(result -> result.getInteger("status") == 200)
+                        .forEach(result -> numbers.put(
+                                result.getString("key"),
+                                Long.valueOf(result.getJsonObject("value").getString("text"))));
+        return numbers;
+    }
+
+    /** Sends one transfer at a time. */
+    private final class TransferClient {
+        private final Sender sender;
+        private String counter = ledger.newCounter();
+
+        TransferClient(Sender sender) {
+            this.sender = sender;
+        }
+
+        Future<?> transfer() {
+            Transfer transfer = Transfer.random(random, counter);
+            Stream<JsonObject> operations = Stream.of(
+                    increment(counter, 1),
+                    increment(transfer.from(), -transfer.amount()),
+                    increment(transfer.to(), transfer.amount()));
+            return write(sender, operations).map(completion -> record(transfer, completion));
+        }
+
+        private int record(Transfer transfer, Completion completion) {
+            switch (completion.kind()) {
+                case DONE -> {
+                    JsonObject response = new JsonObject(completion.answer().content());
+                    JsonObject count = response.getJsonArray("results").getJsonObject(0);
+                    ledger.confirmed(transfer, Optional.ofNullable(count.getLong("counter")));
+                    replays += response.getBoolean("replayed") ? 1 : 0;
+                }
+                case UNKNOWN -> {
+                    ledger.unknown(transfer);
+                    counter = ledger.newCounter();
+                }
+                case NOT_DONE -> {
+                    // The counter's next value shows it if this transfer happened all the same.
+                }
+                case DECLINED -> throw new GuaranteeViolation("%s was declined: %s", transfer, completion);
+            }
+            return transfers.merge(completion.kind(), 1, Integer::sum);
+        }
+    }
+}
