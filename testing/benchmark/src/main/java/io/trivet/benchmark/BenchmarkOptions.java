@@ -29,13 +29,13 @@ import picocli.CommandLine.ScopeType;
 
                 Without options, the benchmark measures the performance targets, which takes about an hour.
                 """, footer = """
-                %n--quick and --clients skip lock, crud, batch, list, start and heal, unless --only names them.
+                %n--quick and --clients run only put, get, mix and hot, unless --only names other workloads.
                 Requires Linux and the Debian packages wrk and etcd-server.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
 final class BenchmarkOptions {
     private static final List<String> SHORT_GROUPS = List.of("put", "get", "mix", "hot");
     private static final List<String> GROUPS = Stream.concat(
-                    SHORT_GROUPS.stream(), Stream.of("lock", "crud", "batch", "list", "start", "heal"))
+                    SHORT_GROUPS.stream(), Stream.of("lock", "crud", "transfer", "batch", "list", "start", "heal"))
             .toList();
     private static final int DEFAULT_RECOVERY_KEYS = 135_000;
 
@@ -58,6 +58,7 @@ final class BenchmarkOptions {
             hot: increments of one key;
             lock: handovers of one lock, with the Java client and with jetcd;
             crud: gets, puts and deletes of 100,000 keys of mixed sizes;
+            transfer: transactions between two of 10,000 accounts, and between two of 10;
             batch, list: write or list 100,000 keys, 1,000 in each request;
             start: puts just after a start and three minutes later;
             heal: recovery from a lost worker.""")
@@ -70,7 +71,7 @@ final class BenchmarkOptions {
             names = "--connections",
             split = ",",
             paramLabel = "N",
-            description = "Connection counts for put, get, mix and crud, such as 64,256.")
+            description = "Connection counts for put, get, mix, crud and transfer, such as 64,256.")
     private Set<Integer> connections = new LinkedHashSet<>();
 
     @Option(

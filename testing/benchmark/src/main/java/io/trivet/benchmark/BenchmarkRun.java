@@ -160,7 +160,9 @@ final class BenchmarkRun {
         system.beforeMeasurement();
         Load load = system.createLoad(measurement, round);
         load.warmUp(WARM_UP);
-        return measure(system, load, duration);
+        RoundResult result = measure(system, load, duration);
+        load.verify();
+        return result;
     }
 
     private RoundResult measure(SystemUnderTest system, Load load, Duration duration) {

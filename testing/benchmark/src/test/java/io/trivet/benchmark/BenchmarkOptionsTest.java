@@ -35,7 +35,7 @@ class BenchmarkOptionsTest {
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(10), options.duration());
         assertTrue(options.json().endsWith("testing/benchmark/target/bench.json"));
-        assertEquals(6, options.plan().groups().size());
+        assertEquals(8, options.plan().groups().size());
     }
 
     @Test
@@ -44,6 +44,7 @@ class BenchmarkOptionsTest {
         assertFalse(parse("--quick").includesStart());
         assertTrue(parse("--quick --only start").includesStart());
         assertEquals(3, parse("--quick --only crud").plan().count());
+        assertEquals(4, parse("--quick --only transfer").plan().count());
         assertEquals(4, parse("--only batch,list --connections 8,16").plan().count());
     }
 

@@ -91,7 +91,8 @@ public final class AvailabilityDemo {
         if (options.etcd()) {
             return EtcdTarget.start(new EtcdStore(loadHttp), adminHttp);
         }
-        Future<FaultTarget> target = TrivetTarget.connect(new TrivetStore(loadHttp), adminHttp, options)
+        CounterStore store = options.transfers() ? new TransferStore(loadHttp) : new TrivetStore(loadHttp);
+        Future<FaultTarget> target = TrivetTarget.connect(store, adminHttp, options)
                 .recover(failure -> Future.failedFuture(UserError.usage("Cannot reach a node (" + failure.getMessage()
                         + "). Start a cluster with 'deploy/local -d', or list its ports with --ports."
                         + " A secure cluster also needs --data, or --cacert and TRIVET_TOKEN.")));

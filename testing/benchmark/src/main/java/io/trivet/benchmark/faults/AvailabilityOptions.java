@@ -85,6 +85,12 @@ public final class AvailabilityOptions {
             also kills them.""")
     private boolean etcd;
 
+    @Option(names = "--transfers", description = """
+            Each write is a transaction that also moves money between two of 10 shared accounts. Only these \
+            transactions count as successes. With --fault "pause c1", the gaps show how long a frozen gateway blocks \
+            the other clients.""")
+    private boolean transfers;
+
     @Option(names = "--clients", paramLabel = "N", description = "Clients per node (default: 2).")
     private int clients = 2;
 
@@ -109,6 +115,9 @@ public final class AvailabilityOptions {
         }
         if (etcd && (ports.isPresent() || data.isPresent() || breakCommand.isPresent())) {
             throw UserError.usage("--etcd starts its own cluster. Remove --ports, --data, --break and --repair.");
+        }
+        if (etcd && transfers) {
+            throw UserError.usage("--etcd and --transfers cannot be combined.");
         }
         if (breakCommand.isPresent() && !faults.isEmpty()) {
             throw UserError.usage("Use either --fault or --break, not both.");
@@ -196,6 +205,10 @@ public final class AvailabilityOptions {
 
     boolean etcd() {
         return etcd;
+    }
+
+    boolean transfers() {
+        return transfers;
     }
 
     int clients() {

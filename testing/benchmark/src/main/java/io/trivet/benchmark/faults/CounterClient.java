@@ -42,7 +42,9 @@ final class CounterClient {
         return store.read(entryPoint, key.key())
                 .compose(current -> {
                     report(key.checkRead(current));
-                    listener.succeeded(name);
+                    if (store.countsReads()) {
+                        listener.succeeded(name);
+                    }
                     return write(key, current);
                 })
                 .recover(CounterClient::ignoreNoAnswer);

@@ -11,6 +11,11 @@ interface CounterStore {
     /** Writes the next value if the counter still equals {@code current}. The future never fails. */
     Future<WriteOutcome> write(EntryPoint entryPoint, String key, Counter current);
 
+    /** Whether a completed read is a success, as a completed write is. */
+    default boolean countsReads() {
+        return true;
+    }
+
     /** The store did not serve a read. This lowers its availability, but is not a consistency violation. */
     final class NoAnswerException extends Exception {
         private static final long serialVersionUID = 1;

@@ -26,6 +26,7 @@ final class JsonReport {
                                         .put("port", entryPoint.port())))
                 .put("clients_per_node", options.clients())
                 .put("keys_per_client", options.keys())
+                .put("transfers", options.transfers())
                 .put("pause_ms", options.pause().toMillis())
                 .put("timeout_ms", options.timeout().toMillis())
                 .put("seconds_before", phases.before().toSeconds())

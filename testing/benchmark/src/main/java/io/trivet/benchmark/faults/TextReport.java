@@ -41,6 +41,9 @@ final class TextReport {
                         options.keys(),
                         options.pause().toMillis(),
                         options.timeout().toMillis()));
+        if (options.transfers()) {
+            println("Each increment is a transaction with a transfer between shared accounts. Reads do not count.");
+        }
         println("Each round: %d s before the fault, %d s with it, %d s after the repair."
                 .formatted(
                         phases.before().toSeconds(),

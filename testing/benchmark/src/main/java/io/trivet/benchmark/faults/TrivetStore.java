@@ -13,7 +13,7 @@ import java.util.Map;
 /** Accesses counters through Trivet's {@code /v1/kv} API. */
 record TrivetStore(LocalHttpClient http) implements CounterStore {
     /** Lets the demo's keys expire, so that they do not stay in the user's cluster. */
-    private static final String TTL = "ttl=1h";
+    static final String TTL = "1h";
 
     private String path(String key) {
         return "/v1/kv/" + key + "?timeout=" + http.timeout().toMillis() + "ms";
@@ -43,8 +43,12 @@ record TrivetStore(LocalHttpClient http) implements CounterStore {
         Map<String, String> condition =
                 current.exists() ? Map.of("If-Match", current.token()) : Map.of("If-None-Match", "*");
         Buffer body = Buffer.buffer(Long.toString(current.value() + 1));
-        return http.send(entryPoint.port(), new Request(HttpMethod.PUT, path(key) + "&" + TTL, condition, body))
-                .map(TrivetStore::outcome)
+        return outcomeOf(
+                http.send(entryPoint.port(), new Request(HttpMethod.PUT, path(key) + "&ttl=" + TTL, condition, body)));
+    }
+
+    static Future<WriteOutcome> outcomeOf(Future<Response> write) {
+        return write.map(TrivetStore::outcome)
                 .otherwise(
                         failure -> failure instanceof NotSentException ? WriteOutcome.NOT_DONE : WriteOutcome.UNKNOWN);
     }

@@ -8,13 +8,10 @@ import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Increments one key from many clients, and verifies that each increment was applied exactly once. */
@@ -78,15 +75,10 @@ public record HotKeyLoad(Counter counter, List<Integer> ports, int clients, Canc
     public record TrivetCounter(LocalHttpClient http) implements Counter {
         private static final String PATH = "/v1/kv/bench/hot";
         private static final int NOT_FOUND = 404;
-        private static final int UNAVAILABLE = 503;
 
         @Override
         public Future<Verdict> increment(int port) {
-            return http.post(port, PATH + "?increment=1", Buffer.buffer())
-                    .map(response -> response.isOk()
-                            ? Verdict.APPLIED
-                            : response.status() == UNAVAILABLE ? Verdict.REJECTED : Verdict.UNKNOWN)
-                    .otherwise(Verdict.UNKNOWN);
+            return TrivetNumbers.verdict(http.post(port, PATH + "?increment=1", Buffer.buffer()));
         }
 
         @Override
@@ -98,88 +90,18 @@ public record HotKeyLoad(Counter counter, List<Integer> ports, int clients, Canc
         }
     }
 
-    /**
-     * Increments by compare-and-swap, because etcd has no increment operation. A failed transaction returns the current
-     * value, which saves a read before the retry.
-     */
-    public record EtcdCounter(LocalHttpClient http) implements Counter {
-        private static final String KEY = encoded("bench/hot");
-        private static final Versioned ABSENT = new Versioned(0, "0");
+    /** Increments by compare-and-swap. */
+    public record EtcdCounter(EtcdNumbers numbers) implements Counter {
+        private static final String KEY = "bench/hot";
 
-        private record Versioned(long value, String revision) {
-            static Versioned of(JsonObject range) {
-                JsonArray found = range.getJsonArray("kvs", new JsonArray());
-                if (found.isEmpty()) {
-                    return ABSENT;
-                }
-                JsonObject entry = found.getJsonObject(0);
-                return new Versioned(
-                        Long.parseLong(decoded(entry.getString("value"))), entry.getString("mod_revision"));
-            }
-        }
-
-        private static String encoded(String text) {
-            return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-        }
-
-        private static String decoded(String text) {
-            return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
-        }
-
-        private static JsonObject range() {
-            return new JsonObject().put("key", KEY);
+        @Override
+        public Future<Verdict> increment(int port) {
+            return numbers.add(port, Map.of(KEY, 1L));
         }
 
         @Override
         public Future<Long> value(int port) {
-            return read(port).map(Versioned::value);
-        }
-
-        private Future<Versioned> read(int port) {
-            return http.post(port, "/v3/kv/range", range().toBuffer())
-                    .compose(response -> response.isOk()
-                            ? Future.succeededFuture(Versioned.of(response.json()))
-                            : Future.failedFuture("status " + response.status()));
-        }
-
-        @Override
-        public Future<Verdict> increment(int port) {
-            return read(port)
-                    .map(current -> write(port, current))
-                    .otherwise(Future.succeededFuture(Verdict.REJECTED))
-                    .compose(verdict -> verdict);
-        }
-
-        private Future<Verdict> write(int port, Versioned current) {
-            return http.post(port, "/v3/kv/txn", transaction(current).toBuffer())
-                    .compose(response -> {
-                        if (!response.isOk()) {
-                            return Future.succeededFuture(Verdict.UNKNOWN);
-                        }
-                        JsonObject result = response.json();
-                        return result.getBoolean("succeeded", false)
-                                ? Future.succeededFuture(Verdict.APPLIED)
-                                : write(port, currentValue(result));
-                    })
-                    .otherwise(Verdict.UNKNOWN);
-        }
-
-        private static Versioned currentValue(JsonObject result) {
-            return Versioned.of(
-                    result.getJsonArray("responses").getJsonObject(0).getJsonObject("response_range"));
-        }
-
-        private static JsonObject transaction(Versioned current) {
-            JsonObject condition = new JsonObject()
-                    .put("key", KEY)
-                    .put("target", "MOD")
-                    .put("result", "EQUAL")
-                    .put("mod_revision", current.revision);
-            JsonObject put = new JsonObject().put("key", KEY).put("value", encoded(Long.toString(current.value + 1)));
-            return new JsonObject()
-                    .put("compare", new JsonArray().add(condition))
-                    .put("success", new JsonArray().add(new JsonObject().put("request_put", put)))
-                    .put("failure", new JsonArray().add(new JsonObject().put("request_range", range())));
+            return numbers.sum(port, List.of(KEY));
         }
     }
 }

@@ -11,4 +11,7 @@ public interface Load {
     default void warmUp(Duration duration) {
         run(duration);
     }
+
+    /** Throws if a run has left wrong data. This check is separate, so that its CPU time is not measured. */
+    default void verify() {}
 }

@@ -64,6 +64,10 @@ public record BenchmarkPlan(List<Group> groups) {
                     List.of(4, 64),
                     List.of(Subject.TRIVET_CLIENT, Subject.ETCD_GRPC)));
             sweeps.add(new Sweep(DataSet.CRUD, List.of(Workload.CRUD), List.of(64), Sweep.STORES));
+            for (DataSet accounts : List.of(DataSet.MANY_ACCOUNTS, DataSet.FEW_ACCOUNTS)) {
+                sweeps.add(new Sweep(
+                        accounts, List.of(Workload.TRANSFER), List.of(64), List.of(Subject.TRIVET, Subject.ETCD)));
+            }
             if (!connections.isEmpty()) {
                 sweeps.replaceAll(sweep -> sweep.withConnections(connections));
             }

@@ -19,8 +19,23 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     public static final DataSet BULK = new DataSet(100_000, 100);
     public static final DataSet CRUD = new DataSet(100_000, 50, 2_000);
 
+    /** The value that each account starts with. */
+    public static final long OPENING_BALANCE = 1_000_000;
+
+    public static final DataSet MANY_ACCOUNTS = accounts(10_000);
+    public static final DataSet FEW_ACCOUNTS = accounts(10);
+
     public DataSet(int keys, int valueBytes) {
         this(keys, valueBytes, valueBytes);
+    }
+
+    private static DataSet accounts(int count) {
+        return new DataSet(count, Long.toString(OPENING_BALANCE).length());
+    }
+
+    /** Returns the largest value that is preloaded. */
+    public String initialValue() {
+        return equals(accounts(keys)) ? Long.toString(OPENING_BALANCE) : randomText(valueBytes);
     }
 
     /**

@@ -62,7 +62,8 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         /** The load of the recovery benchmark. */
         HALVES("heal", "50 % get, 50 % put"),
         HOT("hot", "increment of one key"),
-        LOCK("lock", "handovers of one lock");
+        LOCK("lock", "handovers of one lock"),
+        TRANSFER("transfer", "transfer between two accounts");
 
         /** The name that selects this workload in {@code --only}. */
         private final String group;

@@ -34,6 +34,8 @@ record PerformanceTargets(BenchmarkResults results) {
         targets.add(Target.atMost("GET, 1 connection: median latency / etcd's", 1, "", latencyRatio(Workload.GET)));
         targets.add(Target.atLeast("increments of one key, 64 clients: throughput / etcd's", 5, "", hotKeyRatio()));
         targets.add(Target.atMost("increments of one key: lost or duplicated", 0, "", wrongIncrements()));
+        targets.add(transfers(DataSet.MANY_ACCOUNTS, 1));
+        targets.add(transfers(DataSet.FEW_ACCOUNTS, 3));
         targets.addAll(againstDefault("1,000,000 keys / 10,000", 0.8, DataSet.MANY_KEYS, Subject.TRIVET));
         targets.addAll(againstDefault("TLS between nodes / plain", 0.85, DataSet.DEFAULT, Subject.TRIVET_TLS));
         targets.addAll(recoveryTargets());
@@ -70,6 +72,14 @@ record PerformanceTargets(BenchmarkResults results) {
                 times,
                 "",
                 results.ratio(trivet(workload, connections), Subject.ETCD));
+    }
+
+    private Target transfers(DataSet accounts, double times) {
+        return Target.atLeast(
+                "transfers among %,d accounts, 64 clients: throughput / etcd's".formatted(accounts.keys()),
+                times,
+                "",
+                results.ratio(new Measurement(Workload.TRANSFER, accounts, 64, Subject.TRIVET), Subject.ETCD));
     }
 
     private Optional<Double> bulkSeconds(Workload workload) {

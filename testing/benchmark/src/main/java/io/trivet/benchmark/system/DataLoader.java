@@ -32,7 +32,7 @@ final class DataLoader {
         this.storeName = storeName;
         this.batchSize = Math.max(1, Math.min(maxBatchSize, MAX_BATCH_BYTES / data.valueBytes()));
         this.store = store;
-        this.value = DataSet.randomText(data.valueBytes());
+        this.value = data.initialValue();
     }
 
     /** Blocks until all keys are stored. */

@@ -5,10 +5,12 @@ import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.EtcdGrpcLoad;
+import io.trivet.benchmark.load.EtcdNumbers;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.HotKeyLoad.EtcdCounter;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LockLoad;
+import io.trivet.benchmark.load.TransferLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
@@ -79,9 +81,12 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
                     measurement.connections(),
                     context.cancellation());
         }
+        EtcdNumbers numbers = new EtcdNumbers(context.http());
+        if (measurement.workload() == Workload.TRANSFER) {
+            return new TransferLoad(numbers, ports, measurement, context.cancellation());
+        }
         if (measurement.workload() == Workload.HOT) {
-            return new HotKeyLoad(
-                    new EtcdCounter(context.http()), ports, measurement.connections(), context.cancellation());
+            return new HotKeyLoad(new EtcdCounter(numbers), ports, measurement.connections(), context.cancellation());
         }
         return measurement.subject() == Subject.ETCD
                 ? context.wrk(measurement, "etcd", ports, round)

@@ -8,6 +8,8 @@ import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
 import io.trivet.benchmark.load.JavaClientLoad;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LockLoad;
+import io.trivet.benchmark.load.TransferLoad;
+import io.trivet.benchmark.load.TrivetNumbers;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Workload;
@@ -140,6 +142,10 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     public Load createLoad(Measurement measurement, int round) {
         if (measurement.workload().isBulk()) {
             return new BulkLoad(this, measurement, round, context.cancellation());
+        }
+        if (measurement.workload() == Workload.TRANSFER) {
+            return new TransferLoad(
+                    new TrivetNumbers(context.http()), workerPorts(), measurement, context.cancellation());
         }
         if (measurement.workload() == Workload.LOCK) {
             return new LockLoad(number -> LockLoad.of(client()), measurement.connections(), context.cancellation());

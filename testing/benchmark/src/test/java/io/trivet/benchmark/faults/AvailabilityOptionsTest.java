@@ -58,6 +58,7 @@ class AvailabilityOptionsTest {
         assertUsageError("Missing required parameter", "--ports");
         assertUsageError("must be used together", "--break", "false");
         assertUsageError("starts its own cluster", "--etcd", "--data", "x");
+        assertUsageError("cannot be combined", "--etcd", "--transfers");
         assertUsageError("three numbers", "--seconds", "3,4");
         assertUsageError("from 1 to 26", "--clients", "0");
         assertUsageError("not both", "--fault", "pause w2", "--break", "a", "--repair", "b");
