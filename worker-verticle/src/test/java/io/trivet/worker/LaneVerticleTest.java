@@ -7,8 +7,9 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.scheduler.VertxScheduler;
+import io.trivet.server.AdminCommandHandler;
+import io.trivet.server.GatewayServer;
 import io.trivet.settings.Configuration;
-import io.trivet.telemetry.Metrics;
 import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.StoreContext;
 import io.vertx.core.Future;
@@ -19,7 +20,6 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,8 +51,14 @@ class LaneVerticleTest {
             return vertx.deployVerticle(new LaneVerticle(
                     0,
                     membership,
-                    new Metrics("w1"),
-                    scheduler -> Future.succeededFuture(Optional.empty()),
+                    new GatewayServer(
+                            vertx,
+                            settings.server(),
+                            membership,
+                            1,
+                            new WorkerServer(vertx, settings, (code, reason) -> {}),
+                            AdminCommandHandler::rejectAll,
+                            Future::succeededFuture),
                     scheduler -> new LaneEnvironment(
                             0,
                             1,

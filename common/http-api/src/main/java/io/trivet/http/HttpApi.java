@@ -2,7 +2,7 @@ package io.trivet.http;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.transaction.TransactionResult;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -91,7 +91,7 @@ public final class HttpApi {
             }
             long start = scheduler.nowMillis();
             return backend.transactions().run(transaction).onSuccess(result -> {
-                if (result instanceof TransactionResult.Decided decided
+                if (result instanceof TransactionOutcome.Decided decided
                         && decided.attempts() == 1
                         && LargeValueClassifier.isSmall(transaction, decided)) {
                     queue.recordLatency(SEVERAL_LEADERS, scheduler.nowMillis() - start);

@@ -6,8 +6,8 @@ import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.transaction.TransactionDriver;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.core.transaction.TransactionResult;
 import io.trivet.core.watch.WatchCursor;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
@@ -145,8 +145,8 @@ public final class GatewayLoop {
         return operationListeners.isEmpty() ? submitted : submitted.onSuccess(result -> notifyListeners(operation));
     }
 
-    private Future<TransactionResult> run(TransactionRequest transaction) {
-        Future<TransactionResult> started = TransactionDriver.run(gateway, transaction);
+    private Future<TransactionOutcome> run(TransactionRequest transaction) {
+        Future<TransactionOutcome> started = TransactionDriver.run(gateway, transaction);
         return operationListeners.isEmpty()
                 ? started
                 : started.onSuccess(result -> transaction

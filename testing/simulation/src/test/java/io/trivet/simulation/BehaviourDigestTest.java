@@ -13,11 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("c7550d99849f88c6", digest("--seeds", "100"));
+        assertEquals("3e438a4bfab178de", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("461e082bdba55240", digest("--seeds", "30", "--watch"));
+        assertEquals("875bfe7e82e3517f", digest("--seeds", "30", "--watch"));
+    }
+
+    @Test
+    void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
+        assertEquals("eb35f9a25aa0ea4e", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition.Match;
@@ -49,7 +50,7 @@ class MessageBatchCodecTest {
         assertEquals(kinds(ReplicaRequest.class), kinds(samples.replicaRequests()));
         assertEquals(kinds(ReplicaResponse.class), kinds(samples.replicaResponses()));
         assertEquals(kinds(OperationOutcome.class), kinds(samples.outcomes()));
-        assertEquals(kinds(Operation.Action.class), kinds(samples.actions()));
+        assertEquals(kinds(Operation.Action.class), kinds(samples.actions(Bytes.EMPTY)));
         assertEquals(kinds(Match.class), kinds(samples.matches()));
     }
 

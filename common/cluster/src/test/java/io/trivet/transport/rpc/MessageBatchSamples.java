@@ -22,6 +22,7 @@ import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -95,7 +96,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 listOf(3, () -> ListedKey.of(Bytes.utf8(text()), row(), true)).stream()
                         .flatMap(Optional::stream)
                         .toList(),
-                listOf(3, () -> Bytes.utf8(text())));
+                listOf(3, () -> Bytes.utf8(text())),
+                random.nextBoolean() ? Map.of() : Map.of(bytes(), intent()));
     }
 
     private NodeFacts.Link link() {

@@ -61,7 +61,7 @@ final class TransactionAttempt {
     }
 
     /** Returns empty if this attempt has certainly changed nothing, and another one should follow. */
-    Future<Optional<TransactionResult>> run() {
+    Future<Optional<TransactionOutcome>> run() {
         if (claimed.isEmpty()) {
             return observeOtherKeys(Optional.empty()).map(verdict -> verdict.map(this::result));
         }
@@ -115,7 +115,7 @@ final class TransactionAttempt {
     }
 
     /** Step 4. A transaction without writes aborts. If that removes its anchor, all its intents were still there. */
-    private Future<Optional<TransactionResult>> decide(Optional<Verdict> verdict) {
+    private Future<Optional<TransactionOutcome>> decide(Optional<Verdict> verdict) {
         Intent.Name anchor = nameAt(claimed.get(0));
         List<Intent.Name> others = otherClaimedKeys().stream().map(this::nameAt).toList();
         boolean writes = plan.write(anchor.key()).isPresent();
@@ -127,7 +127,7 @@ final class TransactionAttempt {
                 others.forEach(other -> steps.send(other.key(), new Resolve(other.stamp(), false)));
             }
             if (ended.fate() == Fate.FORGOTTEN && decide.isCommit()) {
-                return Optional.of(new TransactionResult.Undecided(new GatewayResult.Unknown(steps.id())));
+                return Optional.of(new TransactionOutcome.Undecided(new GatewayResult.Unknown(steps.id())));
             }
             // The decision of another attempt does not confirm what this attempt has seen (T9).
             boolean confirmed = ended.fate() == Fate.REMOVED
@@ -139,12 +139,12 @@ final class TransactionAttempt {
         });
     }
 
-    private TransactionResult result(Verdict verdict) {
+    private TransactionOutcome result(Verdict verdict) {
         Map<Bytes, Row> reads = new HashMap<>();
         if (verdict.kind() != Verdict.Kind.RESULT_TOO_LARGE) {
             seen.forEach((key, observed) -> observed.row().ifPresent(row -> reads.put(key, row)));
         }
-        return new TransactionResult.Decided(steps.id(), verdict, reads, replies(verdict), false, options.number);
+        return new TransactionOutcome.Decided(steps.id(), verdict, reads, replies(verdict), false, options.number);
     }
 
     private Map<Bytes, WriteReply> replies(Verdict verdict) {
@@ -156,16 +156,16 @@ final class TransactionAttempt {
     }
 
     /** The verdict is certain, so a key that does not answer only leaves its result out. */
-    private Future<TransactionResult> replay(WriteReply recorded) {
+    private Future<TransactionOutcome> replay(WriteReply recorded) {
         if (recorded.kind() == WriteReply.Kind.ANOTHER_REQUEST) {
-            return Future.succeededFuture(new TransactionResult.IdReused(steps.id()));
+            return Future.succeededFuture(new TransactionOutcome.IdReused(steps.id()));
         }
         Verdict verdict = Decision.of(recorded).verdict();
         return steps.observe(
                         verdict.isCommitted() ? plan.writtenKeys() : List.of(),
                         key -> new Inspect(Query.NOTHING, false))
                 .onSuccess(seen::putAll)
-                .transform(any -> Future.succeededFuture(new TransactionResult.Decided(
+                .transform(any -> Future.succeededFuture(new TransactionOutcome.Decided(
                         steps.id(), verdict, Map.of(), replies(verdict), true, options.number)));
     }
 }

@@ -16,7 +16,7 @@ public final class TransactionDriver {
     private final Gateway gateway;
     private final TransactionPlan plan;
     private final StepSender steps;
-    private final Promise<TransactionResult> promise = Promise.promise();
+    private final Promise<TransactionOutcome> promise = Promise.promise();
     private final int firstPatienceMillis;
     private int patienceMillis;
     private int attempts;
@@ -31,7 +31,7 @@ public final class TransactionDriver {
     }
 
     /** The future completes by the deadline. It fails only because of a bug, and the outcome is then unknown. */
-    public static Future<TransactionResult> run(Gateway gateway, TransactionRequest request) {
+    public static Future<TransactionOutcome> run(Gateway gateway, TransactionRequest request) {
         TransactionDriver driver = new TransactionDriver(gateway, request);
         driver.startAttempt();
         return driver.promise.future();
@@ -59,7 +59,7 @@ public final class TransactionDriver {
         if (!(cause instanceof StepSender.UnservedException unserved)) {
             promise.fail(cause);
         } else if (unserved.mayHaveCommitted() || isFinal(unserved.result())) {
-            promise.complete(new TransactionResult.Undecided(unserved.result()));
+            promise.complete(new TransactionOutcome.Undecided(unserved.result()));
         } else {
             steps.dropOwnId();
             retry(unserved.result().id());
@@ -75,7 +75,7 @@ public final class TransactionDriver {
         if (steps.hasTimeLeft()) {
             startAttempt();
         } else {
-            promise.complete(new TransactionResult.Undecided(new NotApplied(id, Reason.DEADLINE)));
+            promise.complete(new TransactionOutcome.Undecided(new NotApplied(id, Reason.DEADLINE)));
         }
     }
 }

@@ -133,15 +133,63 @@ public class RowSamples {
     public Row row() {
         RowStamp stamp = stamp();
         RowStamp etag = random.nextBoolean() ? stamp : stamp();
-        return new Row(stamp, new KeyState(content(), etag, number(), number(), number(), clock(), recent()));
+        KeyState state = state(etag);
+        return new Row(
+                stamp,
+                random.nextInt(4) == 0
+                        ? state.withTransactions(new TransactionState(optional(this::intent), recent()))
+                        : state);
+    }
+
+    private KeyState state(RowStamp etag) {
+        return new KeyState(content(), etag, number(), number(), number(), clock(), recent());
+    }
+
+    public Intent intent() {
+        return new Intent(
+                stamp(),
+                id(),
+                number(),
+                natural(),
+                optional(this::intentName),
+                optional(() -> state(stamp())),
+                listOf(2, this::intentName));
+    }
+
+    private Intent.Name intentName() {
+        return new Intent.Name(bytes(), stamp());
+    }
+
+    public Verdict verdict() {
+        return new Verdict(Verdict.Kind.values()[random.nextInt(Verdict.Kind.values().length)], natural());
+    }
+
+    private TransactionStep.Query query(Bytes key) {
+        return new TransactionStep.Query(
+                listOf(
+                        2,
+                        () -> random.nextBoolean()
+                                ? new Condition.Held(key, uuid())
+                                : new Condition.Matches(key, condition())),
+                natural() - 1);
     }
 
     public Row.Entry entry() {
         return new Row.Entry(bytes(), row());
     }
 
-    public List<Supplier<? extends Operation.Action>> actions() {
+    /** @param key the key of the operation, which the conditions of a step must name */
+    public List<Supplier<? extends Operation.Action>> actions(Bytes key) {
         return List.of(
+                () -> new TransactionStep.WriteIntent(
+                        number(),
+                        natural(),
+                        optional(this::intentName),
+                        optional(() -> new Operation.Action.Put(bytes(), text(), number())),
+                        query(key)),
+                () -> new TransactionStep.Inspect(query(key), random.nextBoolean()),
+                () -> new TransactionStep.Decide(stamp(), optional(this::verdict), listOf(2, this::intentName)),
+                () -> new TransactionStep.Resolve(stamp(), random.nextBoolean()),
                 Operation.Action.Get::new,
                 () -> new Operation.Action.Put(bytes(), text(), number()),
                 Operation.Action.Delete::new,
@@ -165,6 +213,7 @@ public class RowSamples {
     }
 
     public Operation operation() {
-        return new Operation(id(), bytes(), oneOf(actions()), condition(), random.nextInt(), random.nextInt(), id());
+        Bytes key = bytes();
+        return new Operation(id(), key, oneOf(actions(key)), condition(), random.nextInt(), random.nextInt(), id());
     }
 }

@@ -3,8 +3,8 @@ package io.trivet.http.backend;
 import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.core.transaction.TransactionResult;
 import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
@@ -50,6 +50,6 @@ public record Backend(
     @FunctionalInterface
     public interface Transactions {
         /** Completes by the deadline. The future fails only if the transaction has changed nothing, or after a bug. */
-        Future<TransactionResult> run(TransactionRequest transaction);
+        Future<TransactionOutcome> run(TransactionRequest transaction);
     }
 }

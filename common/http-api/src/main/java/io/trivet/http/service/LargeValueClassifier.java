@@ -10,8 +10,8 @@ import io.trivet.core.data.Verdict;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.core.transaction.TransactionResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.KeyListing.Page;
@@ -107,7 +107,7 @@ public final class LargeValueClassifier
     }
 
     @Override
-    public Future<TransactionResult> run(TransactionRequest transaction) {
+    public Future<TransactionOutcome> run(TransactionRequest transaction) {
         if (transaction.isReadOnly()) {
             return runReadOnly(transaction);
         }
@@ -127,7 +127,7 @@ public final class LargeValueClassifier
     }
 
     /** Returns whether the values that the transaction has sent and received count as small. */
-    public static boolean isSmall(TransactionRequest transaction, TransactionResult.Decided result) {
+    public static boolean isSmall(TransactionRequest transaction, TransactionOutcome.Decided result) {
         int bytes = putBytes(transaction);
         for (Row row : result.reads().values()) {
             bytes += row.state().content().length();
@@ -143,13 +143,13 @@ public final class LargeValueClassifier
         return bytes;
     }
 
-    private Future<TransactionResult> runReadOnly(TransactionRequest transaction) {
+    private Future<TransactionOutcome> runReadOnly(TransactionRequest transaction) {
         int limit = transaction.maxReadBytes();
         int small = Math.min(limit, KeyState.Content.LARGE_BYTES);
         long deadline = scheduler.nowMillis() + transaction.timeoutMillis();
         return runWithin(transaction, small, transaction.timeoutMillis()).compose(result -> {
             boolean needsMore = small < limit
-                    && result instanceof TransactionResult.Decided decided
+                    && result instanceof TransactionOutcome.Decided decided
                     && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE;
             return needsMore
                     ? fetch(reads, limit, deadline - scheduler.nowMillis(), left -> runWithin(transaction, limit, left))
@@ -157,7 +157,7 @@ public final class LargeValueClassifier
         });
     }
 
-    private Future<TransactionResult> runWithin(TransactionRequest transaction, int maxReadBytes, long timeoutMillis) {
+    private Future<TransactionOutcome> runWithin(TransactionRequest transaction, int maxReadBytes, long timeoutMillis) {
         return backend.transactions()
                 .run(new TransactionRequest(
                         transaction.conditions(),

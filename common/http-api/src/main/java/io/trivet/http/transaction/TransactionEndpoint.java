@@ -2,9 +2,9 @@ package io.trivet.http.transaction;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.Item;
-import io.trivet.core.transaction.TransactionResult;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -119,12 +119,12 @@ public final class TransactionEndpoint implements Endpoint {
 
     private ApiResponse respond(
             TransactionRequest transaction,
-            TransactionResult result,
+            TransactionOutcome result,
             TransactionAudit audit,
             RequestMemory.Ticket ticket) {
         metrics.record(result);
         audit.setId(TransactionResponses.idOf(result));
-        TransactionResult.Decided committed = TransactionResponses.requireCommitted(transaction, result);
+        TransactionOutcome.Decided committed = TransactionResponses.requireCommitted(transaction, result);
         audit.succeed(committed);
         ApiResponse response = TransactionResponses.committed(transaction, committed);
         // Writes have taken effect by now, so their response must not fail for lack of memory.

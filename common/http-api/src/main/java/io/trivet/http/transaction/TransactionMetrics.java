@@ -1,7 +1,7 @@
 package io.trivet.http.transaction;
 
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.transaction.TransactionResult;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.http.backend.TelemetrySource;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
@@ -36,20 +36,20 @@ public final class TransactionMetrics {
                 retries::sum);
     }
 
-    void record(TransactionResult result) {
+    void record(TransactionOutcome result) {
         outcomes[outcomeOf(result).ordinal()].increment();
-        if (result instanceof TransactionResult.Decided decided && decided.attempts() > 1) {
+        if (result instanceof TransactionOutcome.Decided decided && decided.attempts() > 1) {
             retries.add(decided.attempts() - 1);
         }
     }
 
-    private static Outcome outcomeOf(TransactionResult result) {
-        if (result instanceof TransactionResult.Decided decided) {
+    private static Outcome outcomeOf(TransactionOutcome result) {
+        if (result instanceof TransactionOutcome.Decided decided) {
             return decided.replayed()
                     ? Outcome.REPLAYED
                     : decided.verdict().isCommitted() ? Outcome.COMMITTED : Outcome.DECLINED;
         }
-        return result instanceof TransactionResult.Undecided undecided
+        return result instanceof TransactionOutcome.Undecided undecided
                         && undecided.result() instanceof GatewayResult.Unknown
                 ? Outcome.UNKNOWN
                 : Outcome.NOT_DONE;

@@ -8,12 +8,12 @@ import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionOutcome;
+import io.trivet.core.transaction.TransactionOutcome.Decided;
+import io.trivet.core.transaction.TransactionOutcome.IdReused;
+import io.trivet.core.transaction.TransactionOutcome.Undecided;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.Item;
-import io.trivet.core.transaction.TransactionResult;
-import io.trivet.core.transaction.TransactionResult.Decided;
-import io.trivet.core.transaction.TransactionResult.IdReused;
-import io.trivet.core.transaction.TransactionResult.Undecided;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -30,7 +30,7 @@ final class TransactionResponses {
 
     private TransactionResponses() {}
 
-    static OperationId idOf(TransactionResult result) {
+    static OperationId idOf(TransactionOutcome result) {
         if (result instanceof Undecided undecided) {
             return undecided.result().id();
         }
@@ -38,7 +38,7 @@ final class TransactionResponses {
     }
 
     /** Throws a {@link ProblemException} unless the transaction was committed. */
-    static Decided requireCommitted(TransactionRequest transaction, TransactionResult result) {
+    static Decided requireCommitted(TransactionRequest transaction, TransactionOutcome result) {
         if (result instanceof Undecided undecided) {
             throw undecided(transaction, undecided.result());
         }

@@ -6,8 +6,8 @@ import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.transaction.TransactionDriver;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.core.transaction.TransactionResult;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
@@ -54,8 +54,8 @@ final class SimGateway {
         return result.future();
     }
 
-    Future<TransactionResult> submit(TransactionRequest transaction) {
-        Promise<TransactionResult> result = Promise.promise();
+    Future<TransactionOutcome> submit(TransactionRequest transaction) {
+        Promise<TransactionOutcome> result = Promise.promise();
         Gateway current = gateway;
         time.deliver(() -> TransactionDriver.run(current, transaction).onComplete(result));
         return result.future();

@@ -7,8 +7,8 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.core.transaction.TransactionResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -148,14 +148,14 @@ final class SimTransactionClient {
     }
 
     private void onResult(
-            TransactionHistory.Sent sent, Optional<OperationId> id, int submission, TransactionResult result) {
-        if (result instanceof TransactionResult.Decided decided) {
+            TransactionHistory.Sent sent, Optional<OperationId> id, int submission, TransactionOutcome result) {
+        if (result instanceof TransactionOutcome.Decided decided) {
             sent.onDecided(decided, cluster.nowMicros());
             decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
             cluster.counters().committed += decided.verdict().isCommitted() ? 1 : 0;
             cluster.counters().replayed += decided.replayed() ? 1 : 0;
             end();
-        } else if (!(result instanceof TransactionResult.Undecided undecided)) {
+        } else if (!(result instanceof TransactionOutcome.Undecided undecided)) {
             cluster.invariants().report("a retry was taken for another transaction: " + sent.request);
         } else if (undecided.result() instanceof GatewayResult.NotApplied && submission == 1) {
             sent.onRefused();

@@ -166,7 +166,8 @@ final class BankLoad {
 
     /** Starts at a random node, so that every fault of a node interrupts transactions. */
     private Future<Completion> send(Sender sender, Map<String, String> headers, Stream<JsonObject> operations) {
-        String body = JsonObject.of("operations", new JsonArray(operations.toList())).encode();
+        String body =
+                JsonObject.of("operations", new JsonArray(operations.toList())).encode();
         Sender through = sender.at(sender.ports().at(random.nextInt()));
         return new RetriedOperation(through, new Request(HttpMethod.POST, "/v1/txn", headers, body)).run();
     }

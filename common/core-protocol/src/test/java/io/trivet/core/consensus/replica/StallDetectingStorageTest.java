@@ -108,17 +108,17 @@ class StallDetectingStorageTest {
     }
 
     @Test
-void aReadWithoutAnAnswerStallsAStoreThatHasNothingToCommit() {
-store.hold();
-monitored.read(P, List.of(Bytes.utf8("k")));
-scheduler.advance(STALL_MILLIS);
-assertEquals(List.of("stalled"), events);
-store.release();
-assertEquals(List.of("stalled", "recovered"), events);
-}
+    void aReadWithoutAnAnswerStallsAStoreThatHasNothingToCommit() {
+        store.hold();
+        monitored.read(P, List.of(Bytes.utf8("k")));
+        scheduler.advance(STALL_MILLIS);
+        assertEquals(List.of("stalled"), events);
+        store.release();
+        assertEquals(List.of("stalled", "recovered"), events);
+    }
 
-@Test
-void reportsRecoveryAndTheNextStall() {
+    @Test
+    void reportsRecoveryAndTheNextStall() {
         store.hold();
         commit();
         scheduler.advance(STALL_MILLIS);

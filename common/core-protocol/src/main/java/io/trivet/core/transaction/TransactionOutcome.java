@@ -9,7 +9,7 @@ import io.trivet.core.routing.GatewayResult;
 import java.util.Map;
 
 /** The result of a transaction for its client. */
-public sealed interface TransactionResult {
+public sealed interface TransactionOutcome {
     /**
      * The transaction was committed or definitively declined.
      *
@@ -27,11 +27,11 @@ public sealed interface TransactionResult {
             Map<Bytes, WriteReply> writes,
             boolean replayed,
             int attempts)
-            implements TransactionResult {}
+            implements TransactionOutcome {}
 
     /** The id was already used for a different transaction. Nothing has changed. */
-    record IdReused(OperationId id) implements TransactionResult {}
+    record IdReused(OperationId id) implements TransactionOutcome {}
 
     /** @param result a {@link GatewayResult.NotApplied} or a {@link GatewayResult.Unknown}, for the whole transaction */
-    record Undecided(GatewayResult result) implements TransactionResult {}
+    record Undecided(GatewayResult result) implements TransactionOutcome {}
 }

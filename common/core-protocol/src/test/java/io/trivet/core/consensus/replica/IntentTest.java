@@ -1,0 +1,124 @@
+package io.trivet.core.consensus.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionState;
+import io.trivet.core.data.TransactionStep.Decide;
+import io.trivet.core.data.TransactionStep.Inspect;
+import io.trivet.core.data.TransactionStep.Query;
+import io.trivet.core.data.TransactionStep.WriteIntent;
+import io.trivet.core.data.Verdict;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the parts of transactions at a leader that the simulation does not use or cannot see. */
+class IntentTest {
+    private static final int PATIENCE_MILLIS = 200;
+    private static final Bytes KEY = Bytes.utf8("k");
+
+    private final ThreeReplicas cluster = new ThreeReplicas();
+    private long ids;
+
+    @BeforeEach
+    void open() {
+        cluster.open(ThreeReplicas.SELF);
+    }
+
+    private Future<OperationOutcome> send(Operation.Action action) {
+        Future<OperationResponse> response = cluster.execute("k", ++ids, action, false);
+        cluster.scheduler.advance(1);
+        return response.map(OperationResponse::outcome);
+    }
+
+    private Observed claim(Operation.Action write) {
+        return (Observed)
+                send(new WriteIntent(ids, PATIENCE_MILLIS, Optional.empty(), Optional.of(write), Query.NOTHING))
+                        .result();
+    }
+
+    private static Operation.Action put(String value) {
+        return new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL);
+    }
+
+    private boolean isHeldBy(UUID lease) {
+        Query query = new Query(List.of(new Condition.Held(KEY, lease)), Query.NO_VALUE);
+        return ((Observed) send(new Inspect(query, false)).result()).failedCondition() == Observed.NO_FAILURE;
+    }
+
+    private Leader leader() {
+        return cluster.replica().activeLeader(ThreeReplicas.P).orElseThrow();
+    }
+
+    @Test
+    void onlyAHolderWhoseLeaseRunsHoldsALock() {
+        UUID holder = new UUID(0, 1);
+        UUID waiter = new UUID(0, 2);
+        assertFalse(isHeldBy(holder));
+
+        send(new Operation.Action.Acquire(holder, "", 1, 1_000, 0));
+        send(new Operation.Action.Acquire(waiter, "", 1, 1_000, 10_000));
+        assertTrue(isHeldBy(holder));
+        assertFalse(isHeldBy(waiter));
+
+        cluster.scheduler.advance(1_000);
+        assertFalse(isHeldBy(holder));
+    }
+
+    @Test
+    void aBlockedReadIsRejectedSoonAndSucceedsAfterThePatience() {
+        claim(put("never"));
+
+        Future<OperationOutcome> read = send(new Operation.Action.Get());
+        assertFalse(read.isComplete());
+        cluster.scheduler.advance(ConsensusSettings.DEFAULT.times().blockedMillis());
+        assertEquals(OperationOutcome.Rejected.BLOCKED, read.result());
+
+        cluster.scheduler.advance(PATIENCE_MILLIS);
+        assertEquals(
+                new OperationOutcome.Found(Optional.empty()),
+                send(new Operation.Action.Get()).result());
+    }
+
+    @Test
+    void aListDoesNotTrustTheStoredRowOfAClaimedKeyAndWaitsForItsIntent() {
+        RowStamp intent = claim(put("new")).intent();
+        assertTrue(leader().cache().dirtyKeys().contains(KEY));
+
+        Future<OperationOutcome> read = leader().execute(KEY, new Operation.Action.Get(), Long.MAX_VALUE);
+        cluster.scheduler.advance(PATIENCE_MILLIS / 2);
+        send(new Decide(intent, Optional.of(Verdict.COMMITTED), List.of()));
+
+        assertEquals(
+                intent,
+                ((OperationOutcome.Found) read.result())
+                        .row()
+                        .orElseThrow()
+                        .state()
+                        .etag());
+        assertFalse(leader().cache().dirtyKeys().contains(KEY));
+    }
+
+    @Test
+    void aSingleWriteStoresNothingForTransactions() {
+        send(put("plain"));
+
+        assertEquals(
+                TransactionState.NONE,
+                leader().cache().knownRow(KEY).orElseThrow().state().transactions());
+    }
+}
