@@ -4,7 +4,6 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
@@ -127,10 +126,7 @@ final class UpsertStatement implements FencedStatement {
     }
 
     private static long estimateBytes(Row.Entry entry) {
-        int value = entry.row().state().content() instanceof KeyState.Content.Value content
-                ? content.bytes().length()
-                : 0;
-        return ROW_OVERHEAD_BYTES + entry.key().length() + value;
+        return ROW_OVERHEAD_BYTES + entry.key().length() + entry.row().state().variableBytes();
     }
 
     /** An upsert cannot change a key twice, so only the row with the highest stamp is sent. */

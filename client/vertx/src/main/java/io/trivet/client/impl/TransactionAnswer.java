@@ -92,8 +92,7 @@ final class TransactionAnswer implements TransactionResult {
         T result = find(results, operation, key);
         if (result == null) {
             throw new IllegalStateException("The result of the " + operation + " of '" + key + "' is unknown, because"
-                    + " a retry has replayed the transaction's outcome. Do not run the transaction again."
-                    + " Read the key instead.");
+                    + " a retry has replayed the transaction's outcome. Read the key instead.");
         }
         return result;
     }

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
 import java.util.List;
@@ -103,7 +104,7 @@ public sealed interface RpcRequest {
 
         @Override
         public boolean isRead() {
-            return request.operation().isRead();
+            return request.operation().isRead() || request.operation().action() instanceof TransactionStep.Inspect;
         }
     }
 

@@ -21,7 +21,7 @@ public record Verdict(Kind kind, int index) {
         /** The increment at the index would raise the value above its maximum. */
         LIMIT_EXCEEDED,
 
-        /** The values of the gets are too large for one response. */
+        /** The values of the gets exceed the limit of this request. The anchor does not remember this verdict. */
         RESULT_TOO_LARGE
     }
 

@@ -10,7 +10,6 @@ import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.vertx.core.Future;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,14 +73,13 @@ final class StepSender {
         });
     }
 
-    /** Sends a step to each key in parallel. */
-    Future<Map<Bytes, Observed>> observe(List<Bytes> keys, Function<Bytes, TransactionStep> step) {
-        Map<Bytes, Observed> seen = new HashMap<>();
-        return Future.all(keys.stream()
+    /** Sends a step to each key in parallel, and completes when all have ended. */
+    Future<Void> observe(List<Bytes> keys, Function<Bytes, TransactionStep> step, Map<Bytes, Observed> into) {
+        return Future.join(keys.stream()
                         .map(key -> send(key, step.apply(key))
-                                .map(result -> seen.put(key, outcome(result, Observed.class))))
+                                .map(result -> into.put(key, outcome(result, Observed.class))))
                         .toList())
-                .map(seen);
+                .mapEmpty();
     }
 
     static <T extends StepOutcome> T outcome(GatewayResult result, Class<T> type) {

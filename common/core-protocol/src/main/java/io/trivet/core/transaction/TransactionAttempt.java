@@ -72,7 +72,10 @@ final class TransactionAttempt {
             }
             seen.put(anchor, StepSender.outcome(first, Observed.class));
             // The other intents name the anchor's intent, so they cannot exist before it is chosen (T3).
-            return observeOtherKeys(Optional.of(nameAt(anchor))).compose(this::decide);
+            return observeOtherKeys(Optional.of(nameAt(anchor)))
+                    // An abort frees the claimed keys before their patience ends.
+                    .onFailure(unserved -> decide(Optional.empty()))
+                    .compose(this::decide);
         });
     }
 
@@ -95,16 +98,17 @@ final class TransactionAttempt {
 
     /** Steps 2 and 3. A single key needs no first read, because the transaction can take effect at its only read. */
     private Future<Optional<Verdict>> observeOtherKeys(Optional<Intent.Name> anchor) {
-        Future<Map<Bytes, Observed>> intents = steps.observe(otherClaimedKeys(), key -> writeIntent(key, anchor));
-        Future<Map<Bytes, Observed>> first = steps.observe(
-                inspected.size() > 1 ? inspected : List.of(), key -> new Inspect(Query.NOTHING, anchor.isPresent()));
-        return Future.all(intents, first)
-                .compose(both -> steps.observe(inspected, key -> new Inspect(plan.query(key), anchor.isPresent())))
+        Map<Bytes, Observed> before = new HashMap<>();
+        Future<Void> intents = steps.observe(otherClaimedKeys(), key -> writeIntent(key, anchor), seen);
+        Future<Void> first = steps.observe(
+                inspected.size() > 1 ? inspected : List.of(),
+                key -> new Inspect(Query.NOTHING, anchor.isPresent()),
+                before);
+        return Future.join(intents, first)
+                .compose(
+                        both -> steps.observe(inspected, key -> new Inspect(plan.query(key), anchor.isPresent()), seen))
                 .map(second -> {
-                    seen.putAll(intents.result());
-                    seen.putAll(second);
-                    readsChanged = first.result().keySet().stream()
-                            .anyMatch(key -> isChanged(first.result().get(key), second.get(key)));
+                    readsChanged = before.keySet().stream().anyMatch(key -> isChanged(before.get(key), seen.get(key)));
                     return readsChanged ? Optional.empty() : plan.verdict(seen);
                 });
     }
@@ -117,9 +121,15 @@ final class TransactionAttempt {
     /** Step 4. A transaction without writes aborts. If that removes its anchor, all its intents were still there. */
     private Future<Optional<TransactionOutcome>> decide(Optional<Verdict> verdict) {
         Intent.Name anchor = nameAt(claimed.get(0));
-        List<Intent.Name> others = otherClaimedKeys().stream().map(this::nameAt).toList();
-        boolean writes = plan.write(anchor.key()).isPresent();
-        Decide decide = writes ? new Decide(anchor.stamp(), verdict, others) : Decide.abort(anchor.stamp());
+        List<Intent.Name> others = otherClaimedKeys().stream()
+                .filter(seen::containsKey)
+                .map(this::nameAt)
+                .toList();
+        // The gateway may repeat the transaction with a higher limit, so the anchor must not remember this one.
+        boolean remembered = plan.write(anchor.key()).isPresent()
+                && verdict.filter(known -> known.kind() != Verdict.Kind.RESULT_TOO_LARGE)
+                        .isPresent();
+        Decide decide = remembered ? new Decide(anchor.stamp(), verdict, others) : Decide.abort(anchor.stamp());
         return steps.send(anchor.key(), decide).map(answer -> {
             Ended ended = StepSender.outcome(answer, Ended.class);
             if (ended.fate() != Fate.COMMITTING) {
@@ -131,7 +141,7 @@ final class TransactionAttempt {
             }
             // The decision of another attempt does not confirm what this attempt has seen (T9).
             boolean confirmed = ended.fate() == Fate.REMOVED
-                    || writes
+                    || remembered
                             && ended.decision()
                                     .filter(own -> own.intent().equals(anchor.stamp()))
                                     .isPresent();
@@ -163,8 +173,8 @@ final class TransactionAttempt {
         Verdict verdict = Decision.of(recorded).verdict();
         return steps.observe(
                         verdict.isCommitted() ? plan.writtenKeys() : List.of(),
-                        key -> new Inspect(Query.NOTHING, false))
-                .onSuccess(seen::putAll)
+                        key -> new Inspect(Query.NOTHING, false),
+                        seen)
                 .transform(any -> Future.succeededFuture(new TransactionOutcome.Decided(
                         steps.id(), verdict, Map.of(), replies(verdict), true, options.number)));
     }

@@ -11,7 +11,7 @@ import io.vertx.core.Promise;
 /** Repeats {@link TransactionAttempt}s until one has a result, or until the deadline. */
 public final class TransactionDriver {
     /** The patience starts at the gateway's longest attempt timeout, and doubles up to this multiple of it. */
-    private static final int MAX_PATIENCE_FACTOR = 8;
+    private static final int MAX_PATIENCE_FACTOR = 16;
 
     private final Gateway gateway;
     private final TransactionPlan plan;

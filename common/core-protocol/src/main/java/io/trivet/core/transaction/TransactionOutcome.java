@@ -32,6 +32,6 @@ public sealed interface TransactionOutcome {
     /** The id was already used for a different transaction. Nothing has changed. */
     record IdReused(OperationId id) implements TransactionOutcome {}
 
-    /** @param result a {@link GatewayResult.NotApplied} or a {@link GatewayResult.Unknown}, for the whole transaction */
+    /** @param result a {@link GatewayResult.NotApplied} or a {@link GatewayResult.Unknown}, for all its steps */
     record Undecided(GatewayResult result) implements TransactionOutcome {}
 }

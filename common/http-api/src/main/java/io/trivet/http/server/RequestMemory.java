@@ -97,6 +97,11 @@ public final class RequestMemory {
             resize(heldBytes + more);
         }
 
+        /** Counts a response that must not fail for lack of memory, because its request may have taken effect. */
+        public void count(long more) {
+            resize(heldBytes + more);
+        }
+
         /** Sets the reservation without checking the limit, for bytes that are already allocated. */
         void resize(long bytes) {
             if (!released && bytes != heldBytes) {

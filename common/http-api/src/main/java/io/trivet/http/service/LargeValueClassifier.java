@@ -108,22 +108,21 @@ public final class LargeValueClassifier
 
     @Override
     public Future<TransactionOutcome> run(TransactionRequest transaction) {
-        if (transaction.isReadOnly()) {
-            return runReadOnly(transaction);
-        }
-        // A transaction with writes cannot try a small limit first, because its idempotency key remembers the decline.
-        // Reserving the whole limit instead would let a few small transactions fill the memory.
-        if (transaction.operations().stream().anyMatch(TransactionRequest.Item::isRead)
-                && !requests.newTicket().hasRoomForResponse(transaction.maxReadBytes())) {
-            return Future.failedFuture(requests.overloaded());
-        }
-        int bytes = putBytes(transaction);
-        return bytes <= KeyState.Content.LARGE_BYTES
-                ? backend.transactions().run(transaction)
-                : writes.run(
-                        bytes,
-                        transaction.timeoutMillis(),
-                        millisLeft -> runWithin(transaction, transaction.maxReadBytes(), millisLeft));
+        int limit = transaction.maxReadBytes();
+        int small = Math.min(limit, KeyState.Content.LARGE_BYTES);
+        long deadline = scheduler.nowMillis() + transaction.timeoutMillis();
+        return queueIfLarge(transaction, small, transaction.timeoutMillis()).compose(result -> {
+            boolean needsMore = small < limit
+                    && result instanceof TransactionOutcome.Decided decided
+                    && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE;
+            return needsMore
+                    ? fetch(
+                            reads,
+                            limit,
+                            deadline - scheduler.nowMillis(),
+                            left -> queueIfLarge(transaction, limit, left))
+                    : Future.succeededFuture(result);
+        });
     }
 
     /** Returns whether the values that the transaction has sent and received count as small. */
@@ -143,18 +142,12 @@ public final class LargeValueClassifier
         return bytes;
     }
 
-    private Future<TransactionOutcome> runReadOnly(TransactionRequest transaction) {
-        int limit = transaction.maxReadBytes();
-        int small = Math.min(limit, KeyState.Content.LARGE_BYTES);
-        long deadline = scheduler.nowMillis() + transaction.timeoutMillis();
-        return runWithin(transaction, small, transaction.timeoutMillis()).compose(result -> {
-            boolean needsMore = small < limit
-                    && result instanceof TransactionOutcome.Decided decided
-                    && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE;
-            return needsMore
-                    ? fetch(reads, limit, deadline - scheduler.nowMillis(), left -> runWithin(transaction, limit, left))
-                    : Future.succeededFuture(result);
-        });
+    private Future<TransactionOutcome> queueIfLarge(
+            TransactionRequest transaction, int maxReadBytes, long timeoutMillis) {
+        int bytes = putBytes(transaction);
+        return bytes <= KeyState.Content.LARGE_BYTES
+                ? runWithin(transaction, maxReadBytes, timeoutMillis)
+                : writes.run(bytes, timeoutMillis, millisLeft -> runWithin(transaction, maxReadBytes, millisLeft));
     }
 
     private Future<TransactionOutcome> runWithin(TransactionRequest transaction, int maxReadBytes, long timeoutMillis) {

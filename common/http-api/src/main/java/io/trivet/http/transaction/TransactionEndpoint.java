@@ -1,6 +1,7 @@
 package io.trivet.http.transaction;
 
 import io.trivet.auth.User;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
@@ -82,7 +83,8 @@ public final class TransactionEndpoint implements Endpoint {
         operations.forEach(item -> caller.require(item.key(), item.action()));
 
         User user = caller.user();
-        boolean readsAll = operations.stream().allMatch(item -> user.read().covers(item.key()));
+        // Only the anchor compares fingerprints. So the keys of this request do not tell what a replay could reveal.
+        boolean readsAll = user.read().covers(Bytes.EMPTY);
         int fingerprint = RequestFingerprint.of(parsed.conditions(), operations);
         Optional<OperationId> id = idempotencyKey
                 .filter(text -> !operations.stream().allMatch(Item::isRead))
@@ -104,33 +106,25 @@ public final class TransactionEndpoint implements Endpoint {
                 .compose(now -> {
                     int elements = transaction.conditions().size()
                             + transaction.operations().size();
-                    ticket.reserveResponse((long) elements * ResultJson.BYTES_PER_OPERATION);
                     requestAudit.ifPresent(request -> audit.begin(request, transaction));
+                    ticket.reserveResponse((long) elements * ResultJson.BYTES_PER_OPERATION);
                     return transactions.run(transaction);
                 })
-                .map(result -> respond(transaction, result, audit, ticket))
+                .map(result -> respond(transaction, result, audit))
                 .recover(failure -> {
                     audit.fail(failure);
                     return failure instanceof ProblemException problem
                             ? Future.succeededFuture(problem.toResponse())
                             : Future.failedFuture(failure);
-                });
+                })
+                .andThen(done -> ticket.count(done.succeeded() ? done.result().body().length : 0));
     }
 
-    private ApiResponse respond(
-            TransactionRequest transaction,
-            TransactionOutcome result,
-            TransactionAudit audit,
-            RequestMemory.Ticket ticket) {
+    private ApiResponse respond(TransactionRequest transaction, TransactionOutcome result, TransactionAudit audit) {
         metrics.record(result);
         audit.setId(TransactionResponses.idOf(result));
         TransactionOutcome.Decided committed = TransactionResponses.requireCommitted(transaction, result);
         audit.succeed(committed);
-        ApiResponse response = TransactionResponses.committed(transaction, committed);
-        // Writes have taken effect by now, so their response must not fail for lack of memory.
-        if (transaction.isReadOnly()) {
-            ticket.reserveResponse(response.body().length);
-        }
-        return response;
+        return TransactionResponses.committed(transaction, committed);
     }
 }

@@ -6,6 +6,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.Verdict;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
@@ -149,7 +150,16 @@ final class SimTransactionClient {
 
     private void onResult(
             TransactionHistory.Sent sent, Optional<OperationId> id, int submission, TransactionOutcome result) {
-        if (result instanceof TransactionOutcome.Decided decided) {
+        if (result instanceof TransactionOutcome.Decided decided
+                && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE) {
+            // This verdict holds only for this submission.
+            onResult(
+                    sent,
+                    id,
+                    submission,
+                    new TransactionOutcome.Undecided(
+                            new GatewayResult.NotApplied(decided.id(), GatewayResult.Reason.OVERLOADED)));
+        } else if (result instanceof TransactionOutcome.Decided decided) {
             sent.onDecided(decided, cluster.nowMicros());
             decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
             cluster.counters().committed += decided.verdict().isCommitted() ? 1 : 0;

@@ -141,7 +141,6 @@ final class TransactionHistory {
         return sent.result
                 .map(Decided::verdict)
                 .or(() -> Optional.of(Verdict.COMMITTED).filter(any -> committed))
-                .filter(verdict -> verdict.kind() != Verdict.Kind.RESULT_TOO_LARGE)
                 .map(verdict -> toCall(sent, verdict, effects));
     }
 

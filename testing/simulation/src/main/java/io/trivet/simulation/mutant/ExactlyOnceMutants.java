@@ -21,10 +21,13 @@ final class ExactlyOnceMutants {
             Mutant.of(
                     "F5: a decline is returned before its batch is chosen",
                     4_000,
-                    in("KeyQueue").insertAfter("respondIfRejected(caller);", """
-                            if (batch.hasChanges() && !caller.request().mayBeDuplicate()
+                    in("KeyBatch")
+                            .insertAfter("class KeyBatch {", "Leader leader;")
+                            .insertAfter("this.intake = leader.intake();", "this.leader = leader;")
+                            .insertAfter("respondIfRejected(caller);", """
+                            if (writes.hasChanges() && !caller.request().mayBeDuplicate()
                                     && caller.outcome() instanceof OperationOutcome.Done d && d.reply().isDecline()) {
-                                answerWhenConfirmed(caller);
+                                leader.confirmLeadership().onSuccess(confirmed -> intake.respond(caller, d));
                             }""")),
             Mutant.of(
                     "R7: a recorded decline raises the version",
@@ -37,12 +40,12 @@ final class ExactlyOnceMutants {
             Mutant.of(
                     "F14: the stamp is used as the ETag",
                     in("ChosenRow")
-                            .replace("Row::state", "this::withStampAsEtag")
+                            .replace("Row::state", "ChosenRow::withStampAsEtag")
                             .replace(
-                                    "r.state().withoutRecentOperations()",
-                                    "withStampAsEtag(r).withoutRecentOperations()")
+                                    "state.withoutRecentOperations()",
+                                    "withStampAsEtag(new Row(stamp, state)).withoutRecentOperations()")
                             .insertAfter("class ChosenRow {", """
-                                    KeyState withStampAsEtag(Row r) {
+                                    static KeyState withStampAsEtag(Row r) {
                                         KeyState s = r.state();
                                         return new KeyState(s.content(), r.stamp(), s.version(), s.expiresAt(),
                                                 s.writtenAt(), s.clock(), s.recent());
@@ -51,7 +54,9 @@ final class ExactlyOnceMutants {
                     "all writes of a batch share one ETag",
                     in("WriteBatchApplier")
                             .replace("stepBefore + changes + 1", "stepBefore + 1")
-                            .replace("stepBefore + changes", "stepBefore + 1")),
+                            .replace(
+                                    "new RowStamp(ballot, stepBefore + changes)",
+                                    "new RowStamp(ballot, stepBefore + 1)")),
             Mutant.of(
                     "a purge forgets the fencing number",
                     in("PurgeWatermark").replace("clock.merge(state.clock())", "clock")),

@@ -54,7 +54,7 @@ final class LeaderMutants {
             Mutant.of(
                     "F7: a key is evicted before it is stored locally",
                     4_000,
-                    in("KeyCache").remove("&& queue.chosenRow().isStoredLocally()")),
+                    in("KeyCache").remove("&& queue.chosenRow().isClean()")),
             Mutant.of(
                     "a read is not confirmed",
                     in("ReadConfirmation")

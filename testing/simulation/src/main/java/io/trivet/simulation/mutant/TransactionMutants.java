@@ -24,24 +24,25 @@ final class TransactionMutants {
                             .insertBefore("intent().ifPresent(intent ->", "writes.expireIfDue();")),
             Mutant.of(
                     "T2: a tombstone with an intent is purged",
-                    RARE,
                     in("ExpirySweep").remove("|| stored.dueAt() == KeyState.INTENT_DUE_AT")),
             Mutant.of(
                     "T3: an intent is confirmed before it is chosen",
                     in("KeyBatch")
                             .insertAfter(
                                     "respondIfRejected(caller);",
-                                    "if (caller.operation().action() instanceof TransactionStep.WriteIntent) intake.respond(caller, caller.outcome());")),
+                                    "if (caller.operation().action() instanceof TransactionStep.WriteIntent)"
+                                            + " intake.respond(caller, caller.outcome());")),
             Mutant.of(
                     "T4: a step takes any intent for the one that it names",
                     in("IntentApplier").replace("intent.stamp().equals(stamp)", "true")),
             Mutant.of(
                     "T4: a decision takes any intent of its transaction",
-                    RARE,
                     in("IntentApplier")
                             .replace(
                                     "open = intentNamed(decide.intent())",
-                                    "open = batch.state().intent().filter(any -> any.anchor().isEmpty() && any.transaction().equals(operation.id())).or(() -> intentNamed(decide.intent()))")),
+                                    "open = batch.state().intent().filter(any -> any.anchor().isEmpty()"
+                                            + " && any.transaction().equals(operation.id()))"
+                                            + ".or(() -> intentNamed(decide.intent()))")),
             Mutant.of(
                     "T5: a leader drops an intent without asking the anchor",
                     in("IntentResolver")
@@ -62,8 +63,9 @@ final class TransactionMutants {
                     in("TransactionAttempt").replace("inspected.size() > 1", "false")),
             Mutant.of(
                     "T7: the second read does not wait for the intents",
+                    RARE,
                     in("TransactionAttempt")
-                            .replace("Future.all(intents, first)", "first")
+                            .replace("Future.join(intents, first)", "first")
                             .insertBefore(".map(second -> {", ".compose(early -> intents.map(early))")),
             Mutant.of(
                     "T7: the two reads cannot tell absent keys apart",
@@ -74,11 +76,10 @@ final class TransactionMutants {
                                     "new Observed(state.isPresent() ? state.fencingNumber() : 0,")),
             Mutant.of(
                     "T7: a read with intents does not check that they were still there",
-                    RARE,
                     in("TransactionAttempt")
                             .replace(
                                     "confirmed = ended.fate() == Fate.REMOVED",
-                                    "confirmed = !writes || ended.fate() == Fate.REMOVED")),
+                                    "confirmed = !remembered || ended.fate() == Fate.REMOVED")),
             Mutant.of(
                     "T8: the anchor does not check the id",
                     in("IntentApplier").replace("claim.anchor().isEmpty() && claim.write().isPresent()", "false")),
@@ -108,6 +109,7 @@ final class TransactionMutants {
                     in("StepSender").replace("return commit &&", "return false &&")),
             Mutant.of(
                     "T9: a commit that the anchor may have forgotten counts as aborted",
+                    RARE,
                     in("TransactionAttempt").replace("ended.fate() == Fate.FORGOTTEN", "false")),
             Mutant.of(
                     "T9: the decision of another attempt confirms this one",
@@ -120,7 +122,6 @@ final class TransactionMutants {
             Mutant.of("B5: a backup applies all intents", in("CopiedIntents").replace("if (applies &&", "if (")),
             Mutant.of(
                     "B5: a backup ignores anchors outside its prefix",
-                    RARE,
                     in("BackupSession").replace("covers(other.key())", "false")));
 
     private TransactionMutants() {}

@@ -48,14 +48,14 @@ final class IntentResolver {
         }
     }
 
-    /** Prevents deadlocks: a transaction that holds intents never waits for a younger one that can still abort. */
+    /** Ends deadlocks: a transaction that holds intents waits only briefly for a younger one that can still abort. */
     void onBlocked(Operation operation) {
         boolean holdsIntents = operation.action() instanceof WriteIntent claim
                         && claim.anchor().isPresent()
                 || operation.action() instanceof Inspect inspect && inspect.holdsIntents();
         Resolution blocking = resolutions.get(operation.key());
         if (holdsIntents && blocking != null && !operation.id().isAbove(blocking.intent.transaction())) {
-            blocking.startSoon();
+            blocking.hurry();
         }
     }
 
@@ -64,6 +64,8 @@ final class IntentResolver {
         private final Bytes key;
         private final Intent intent;
         private Scheduler.Cancellable timer = () -> {};
+        private final long beganMillis = leader.nowMillis();
+        private boolean hurried;
         private boolean started;
 
         Resolution(Bytes key, Intent intent) {
@@ -82,8 +84,18 @@ final class IntentResolver {
             });
         }
 
+        /** Most intents end by themselves within this time, and an abort would waste their work. */
+        void hurry() {
+            if (!hurried && !started) {
+                hurried = true;
+                timer.cancel();
+                long dueMillis = beganMillis + leader.settings().times().blockedMillis();
+                timer = leader.env().scheduler().schedule(Math.max(1, dueMillis - leader.nowMillis()), this::startSoon);
+            }
+        }
+
         /** The caller may be in the middle of a batch. */
-        void startSoon() {
+        private void startSoon() {
             if (!started) {
                 started = true;
                 timer.cancel();

@@ -59,8 +59,10 @@ final class OperationIntake {
 
     /** Blocked operations must not shut out the steps that would unblock them. */
     private boolean isOverloadedFor(Operation operation) {
-        int limit = leader.settings().limits().pendingOperations() * (IntentApplier.endsIntent(operation) ? 2 : 1);
-        return pendingCount > limit || leader.cache().hasNoRoomFor(operation.key());
+        int limit = leader.settings().limits().pendingOperations();
+        return IntentApplier.endsIntent(operation)
+                ? pendingCount > 2 * limit
+                : pendingCount > limit || leader.cache().hasNoRoomFor(operation.key());
     }
 
     /** Dispatches the operations that arrived during the election. */

@@ -25,7 +25,7 @@ public record ConsensusSettings(Times times, Limits limits) {
         public static final Times DEFAULT =
                 new Times(100, 1_000, 25, 2_000, 10_000, 100, Maintenance.DEFAULT, Retention.DEFAULT);
 
-        /** Returns how long an operation waits for an intent. A gateway must get its answer before it starts a failover. */
+        /** Returns how long an operation waits for an intent. A longer wait would make its gateway start a failover. */
         public long blockedMillis() {
             return Math.max(1, probeTimeoutMillis / 4);
         }
