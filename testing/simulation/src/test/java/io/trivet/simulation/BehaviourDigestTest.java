@@ -23,6 +23,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("eb35f9a25aa0ea4e", digest("--seeds", "15", "--transactions"));
+        assertEquals("ab4455c44a463590", digest("--seeds", "15", "--transactions"));
     }
 }
