@@ -113,7 +113,9 @@ final class UserAccessTest {
         String put = "{\"operations\": [{\"op\": \"put\", \"key\": \"own-a\", \"value\": {\"text\": \"secret\"}}]}";
         String replay = "Idempotency-Key: "
                 + SERVER.call("POST", "/v1/txn", put, as(OPERATOR)).operation();
-        SERVER.call("POST", "/v1/txn", put, replay, as(CLIENT)).is(200);
+        SERVER.call("POST", "/v1/txn", put, replay, as(OPERATOR)).is(200);
+        // This user may read the key, but the guessed transaction could have further keys.
+        SERVER.call("POST", "/v1/txn", put, replay, as(CLIENT)).is(422);
         SERVER.call("POST", "/v1/txn", put, replay, as(WRITER)).is(422);
     }
 
