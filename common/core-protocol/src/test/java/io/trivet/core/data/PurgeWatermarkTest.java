@@ -39,6 +39,16 @@ class PurgeWatermarkTest {
     }
 
     @Test
+    void coversTheDecisionsOfTransactions() {
+        KeyState state = tombstone(recent(10, 5), CLOCK)
+                .state()
+                .withTransactions(new TransactionState(Optional.empty(), recent(70, 60)));
+        assertEquals(
+                OperationId.of(70, 0, 0),
+                WATERMARK.covering(new Row(STAMP, state)).newestId());
+    }
+
+    @Test
     void coversKeptAndDroppedIds() {
         assertEquals(OperationId.of(70, 0, 0), covering(recent(70, 60)));
         assertEquals(OperationId.of(80, 0, 0), covering(recent(70, 80)));

@@ -1,6 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import static io.trivet.simulation.history.TransactionCall.ALL_HELD;
+import static io.trivet.simulation.history.SettledCall.ALL_HELD;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
@@ -12,9 +12,9 @@ import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.simulation.history.BackupCut;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.history.RecordedCall;
+import io.trivet.simulation.history.SettledCall;
+import io.trivet.simulation.history.SettledCall.Write;
 import io.trivet.simulation.history.StrictSerializability;
-import io.trivet.simulation.history.TransactionCall;
-import io.trivet.simulation.history.TransactionCall.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +80,7 @@ final class TransactionHistory {
 
     /** Call this only when no intent is left. */
     Optional<String> check(List<RecordedCall> singles) {
-        List<TransactionCall> calls = new ArrayList<>();
+        List<SettledCall> calls = new ArrayList<>();
         IntStream.range(0, singles.size())
                 .forEach(number -> settle(number, singles.get(number)).ifPresent(calls::add));
         transactions.forEach(sent -> settle(sent).ifPresent(calls::add));
@@ -92,12 +92,12 @@ final class TransactionHistory {
                         .findFirst());
     }
 
-    private Optional<TransactionCall> settle(int number, RecordedCall call) {
+    private Optional<SettledCall> settle(int number, RecordedCall call) {
         List<Condition.Matches> conditions = List.of(new Condition.Matches(call.key(), call.condition()));
         if (call.isRead()) {
             return Optional.of(call.result())
                     .filter(CallResult.Read.class::isInstance)
-                    .map(read -> new TransactionCall(
+                    .map(read -> new SettledCall(
                             number,
                             call.invoked(),
                             call.returned(),
@@ -116,12 +116,12 @@ final class TransactionHistory {
         return told.or(() -> effect).map(reply -> {
             boolean held = !reply.isDecline() || reply.kind() == WriteReply.Kind.ABSENT;
             Map<Bytes, Write> writes = held ? Map.of(call.key(), new Write(call.action(), reply)) : Map.of();
-            return new TransactionCall(
+            return new SettledCall(
                     number, call.invoked(), call.returned(), conditions, held ? ALL_HELD : 0, Map.of(), writes);
         });
     }
 
-    private Optional<TransactionCall> settle(Sent sent) {
+    private Optional<SettledCall> settle(Sent sent) {
         TransactionRequest request = sent.request;
         Map<Bytes, WriteReply> effects = applied.of(request.fingerprint());
         long writeCount =
@@ -144,7 +144,7 @@ final class TransactionHistory {
                 .map(verdict -> toCall(sent, verdict, effects));
     }
 
-    private static TransactionCall toCall(Sent sent, Verdict verdict, Map<Bytes, WriteReply> effects) {
+    private static SettledCall toCall(Sent sent, Verdict verdict, Map<Bytes, WriteReply> effects) {
         Map<Bytes, CallResult> reads = new TreeMap<>();
         Map<Bytes, Write> writes = new TreeMap<>();
         for (TransactionRequest.Item item : sent.request.operations()) {
@@ -165,7 +165,7 @@ final class TransactionHistory {
                     item.key(),
                     new Write(item.action(), new WriteReply(WriteReply.Kind.LIMIT_EXCEEDED, RowStamp.NONE, 0, 0, 0)));
         }
-        return new TransactionCall(
+        return new SettledCall(
                 sent.request.fingerprint(),
                 sent.invoked,
                 sent.returned,

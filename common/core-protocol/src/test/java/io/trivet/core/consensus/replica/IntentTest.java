@@ -2,6 +2,7 @@ package io.trivet.core.consensus.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.leader.Leader;
@@ -111,6 +112,16 @@ class IntentTest {
                         .state()
                         .etag());
         assertFalse(leader().cache().dirtyKeys().contains(KEY));
+    }
+
+    @Test
+    void twoReadsDifferIfTheKeyIsCreatedAndDeletedBetweenThem() {
+        Observed first = (Observed) send(new Inspect(Query.NOTHING, false)).result();
+        send(put("briefly"));
+        send(new Operation.Action.Delete());
+        Observed second = (Observed) send(new Inspect(Query.NOTHING, false)).result();
+
+        assertNotEquals(first.fencingNumber(), second.fencingNumber());
     }
 
     @Test

@@ -12,13 +12,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trivet.core.consensus.protocol.KeySelection;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionState;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -82,6 +86,29 @@ public abstract class StorageContract {
         assertEquals(
                 4, await(store().earliestExpiries(P, List.of(Bytes.EMPTY), 9)).size());
         assertEquals(List.of(), await(store().earliestExpiries(P, List.of(Bytes.utf8("b")), 9)));
+    }
+
+    @Test
+    void aRowWithAnIntentIsDueAtOnceAndStillListed() {
+        Row.Entry plain = entry("a", 1, 1, "old");
+        KeyState next = entry("a", 1, 2, "new").row().state();
+        Intent intent =
+                new Intent(next.etag(), TestRows.SOME_ID, 7, 200, Optional.empty(), Optional.of(next), List.of());
+        Row claimed = new Row(
+                next.etag(),
+                plain.row().state().withTransactions(new TransactionState(Optional.of(intent), RecentOperations.NONE)));
+        commit(new Row.Entry(plain.key(), claimed), entry("b", 1, 1, "v"), tombstone("c", 1, 1));
+
+        assertEquals(List.of(Optional.of(claimed)), read("a"));
+        assertEquals(
+                List.of(new ReplicaResponse.RowSummary(plain.key(), claimed.stamp(), false, KeyState.INTENT_DUE_AT)),
+                await(store().listKeys(P, KeySelection.Due.until(KeyState.INTENT_DUE_AT), 9))
+                        .keys());
+        assertEquals(
+                2,
+                await(store().list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 9, 0))
+                        .items()
+                        .size());
     }
 
     static Row.Entry expiring(String key, long at) {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * @param reads only those that the client saw
  * @param writes the applied writes, and a write that was declined for the state of its key
  */
-public record TransactionCall(
+public record SettledCall(
         int number,
         long invoked,
         long returned,
@@ -52,7 +52,7 @@ public record TransactionCall(
     }
 
     /** Returns the calls that have changed the key, in the order of their fencing numbers. */
-    static List<TransactionCall> writersOf(Bytes key, List<TransactionCall> calls) {
+    static List<SettledCall> writersOf(Bytes key, List<SettledCall> calls) {
         return calls.stream()
                 .filter(call ->
                         call.writes.containsKey(key) && call.writes.get(key).isApplied())
