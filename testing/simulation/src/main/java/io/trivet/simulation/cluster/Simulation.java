@@ -154,8 +154,8 @@ public final class Simulation {
             return Optional.empty();
         }
         watchWorkload.get().stop();
-// The history is already checked, and the following writes have no numbers in it.
-cluster.invariants().onChosenRow((key, row) -> Optional.empty());
+        // The history is already checked, and the following writes have no numbers in it.
+        cluster.invariants().onChosenRow((key, row) -> Optional.empty());
         WatchedExpiryCheck check = new WatchedExpiryCheck(cluster, random.fork());
         check.start();
         runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);

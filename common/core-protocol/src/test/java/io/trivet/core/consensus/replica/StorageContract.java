@@ -22,6 +22,7 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.TestRows;
 import io.trivet.core.data.TransactionState;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
