@@ -62,9 +62,18 @@ public final class Invariants {
 
     /** Returns one of the intents that the newest chosen rows have. */
     Optional<Intent> anyIntent() {
-        return newestChosen.values().stream()
-                .flatMap(row -> row.state().intent().stream())
+        return newestChosen.entrySet().stream()
+                .filter(chosen -> !isReplacedUnseen(chosen.getKey(), chosen.getValue()))
+                .flatMap(chosen -> chosen.getValue().state().intent().stream())
                 .min(Comparator.comparing(Intent::stamp));
+    }
+
+    /** A row that only a later config's quorum holds counts as chosen here once a leader reads it (seed 9836). */
+    private boolean isReplacedUnseen(Register register, Row chosen) {
+        Ballot last = Ballot.of(Ballot.MAX_EPOCH, 0, 0);
+        return rows.get(register).values().stream()
+                .anyMatch(sent -> sent.row.stamp().isAbove(chosen.stamp())
+                        && isHeldByLaterQuorum(register.partition, sent, last));
     }
 
     void report(String message) {
