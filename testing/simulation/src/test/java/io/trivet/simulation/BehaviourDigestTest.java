@@ -23,6 +23,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("ab4455c44a463590", digest("--seeds", "15", "--transactions"));
+        assertEquals("79e5d1cd9b076f08", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -21,8 +21,9 @@ import java.util.Optional;
 final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
     private static final int NEVER_DEFERRED_KEYS = 8;
     private static final int LARGE_BYTES = 32 << 10;
-    private static final String IS_DEFERRED =
-            "i.at > " + NEVER_DEFERRED_KEYS + " and octet_length(r.value) > " + LARGE_BYTES;
+    /** The column {@code state} holds the value of an intent. */
+    private static final String IS_DEFERRED = "i.at > " + NEVER_DEFERRED_KEYS
+            + " and octet_length(r.state) + coalesce(octet_length(r.value), 0) > " + LARGE_BYTES;
 
     record Keys(int partition, List<Bytes> keys) {}
 
@@ -34,7 +35,8 @@ final class ReadQuery implements FencedQuery<ReadQuery.Keys, ReadQuery.Found> {
     @Override
     public String sql() {
         return Fence.READ_GUARD + """
-                select i.at, coalesce(%1$s, false), r.state, case when %1$s then null else r.value end
+                select i.at, coalesce(%1$s, false),
+                    case when %1$s then null else r.state end, case when %1$s then null else r.value end
                 from f cross join unnest($3::int[], $4::bytea[]) with ordinality as i(partition, key, at)
                   left join partitions p on p.partition = i.partition
                   left join lateral (

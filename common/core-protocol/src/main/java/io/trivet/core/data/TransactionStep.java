@@ -6,6 +6,16 @@ import java.util.Optional;
 /** A transaction's request to the leader of one key. Every step can be repeated. */
 public sealed interface TransactionStep extends Operation.Action {
 
+    /** Whether this step brings the transaction's id to the anchor. All other steps accept any id. */
+    default boolean checksId() {
+        return this instanceof WriteIntent claim && claim.anchor.isEmpty() && claim.write.isPresent();
+    }
+
+    /** Whether other transactions may be waiting for the one that sends this step. */
+    default boolean holdsIntents() {
+        return this instanceof WriteIntent claim && claim.anchor.isPresent();
+    }
+
     /**
      * The things that a transaction wants to know about the key.
      *
@@ -29,11 +39,7 @@ public sealed interface TransactionStep extends Operation.Action {
             Query query)
             implements TransactionStep {}
 
-    /**
-     * Answers the query without claiming the key.
-     *
-     * @param holdsIntents whether other transactions may be waiting for this one
-     */
+    /** Answers the query without claiming the key. */
     record Inspect(Query query, boolean holdsIntents) implements TransactionStep {}
 
     /**

@@ -37,11 +37,12 @@ public final class LockChange {
         LockChange change = new LockChange(before.at(now), now);
         Optional<Kind> decline = change.run(action, fencingNumber);
         change.startTurns();
-        return new Result(change.state(), decline, change.holder(action.leaseId()));
+        LockState after = change.state();
+        return new Result(after, decline, after.holder(action.leaseId()));
     }
 
     private Optional<Kind> run(OnLock action, long fencingNumber) {
-        Optional<Holder> holder = holder(action.leaseId());
+        Optional<Holder> holder = state().holder(action.leaseId());
         if (action instanceof Abandon abandon) {
             abandon(abandon);
         } else if (holder.isEmpty()) {
@@ -84,10 +85,8 @@ public final class LockChange {
 
     /** Paused waiters give way. Otherwise many short waits could fill the lock. */
     private boolean makeRoom() {
-        if (!LockCodec.fits(holders, waiters)) {
-            waiters.removeIf(waiter -> waiter.waitsUntil() <= now);
-        }
-        return LockCodec.fits(holders, waiters);
+        return LockCodec.fits(holders, waiters)
+                || waiters.removeIf(waiter -> waiter.waitsUntil() <= now) && LockCodec.fits(holders, waiters);
     }
 
     private void grant(Acquire request, long fencingNumber) {
@@ -137,12 +136,6 @@ public final class LockChange {
 
     private void update(UUID leaseId, UnaryOperator<Waiter> change) {
         waiters.replaceAll(waiter -> waiter.leaseId().equals(leaseId) ? change.apply(waiter) : waiter);
-    }
-
-    private Optional<Holder> holder(UUID leaseId) {
-        return holders.stream()
-                .filter(holder -> holder.leaseId().equals(leaseId))
-                .findFirst();
     }
 
     private LockState state() {

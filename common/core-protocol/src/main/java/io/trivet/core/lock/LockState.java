@@ -3,6 +3,7 @@ package io.trivet.core.lock;
 import io.trivet.core.data.KeyState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
@@ -57,6 +58,10 @@ public record LockState(List<Holder> holders, List<Waiter> waiters) {
                 waiters.stream()
                         .filter(waiter -> waiter.waitsUntil > now - PAUSE_MILLIS)
                         .toList());
+    }
+
+    public Optional<Holder> holder(UUID leaseId) {
+        return holders.stream().filter(holder -> holder.leaseId.equals(leaseId)).findFirst();
     }
 
     /** Returns the waiters that have not paused. */

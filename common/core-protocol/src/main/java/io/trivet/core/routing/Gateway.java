@@ -67,7 +67,10 @@ public final class Gateway {
 
     /** Runs an operation. The future completes by the deadline and never fails. */
     public Future<GatewayResult> submit(GatewayRequest operation) {
-        Optional<Reason> refusal = operation.id().flatMap(clientId -> checkClientId(clientId, operation.key()));
+        // The ids of a transaction's anchor may be far ahead of the ids of its other keys.
+        boolean checksId = !(operation.action() instanceof TransactionStep step) || step.checksId();
+        Optional<Reason> refusal =
+                operation.id().filter(any -> checksId).flatMap(clientId -> checkClientId(clientId, operation.key()));
         OperationId id = operation.id().orElseGet(() -> idClock.next(operation.key()));
         if (refusal.isPresent()) {
             return refused(id, refusal.get());

@@ -36,4 +36,9 @@ public record TransactionRequest(
     public boolean isReadOnly() {
         return operations.stream().allMatch(Item::isRead);
     }
+
+    /** Returns the size of all values that the transaction writes. */
+    public int putBytes() {
+        return operations.stream().mapToInt(item -> item.action.valueBytes()).sum();
+    }
 }

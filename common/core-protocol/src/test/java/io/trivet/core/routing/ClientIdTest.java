@@ -11,9 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.routing.GatewayResult.Reason;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +76,20 @@ class ClientIdTest {
         assertNotApplied(Reason.ID_FROM_THE_FUTURE, fixture.gateway.submit(other));
         submitMadeAt(300_001);
         fixture.assertSends(2);
+    }
+
+    @Test
+    void onlyTheAnchorOfATransactionLimitsTheLeadOfItsId() {
+        OperationId ahead = OperationId.of(fixture.scheduler.wallClockMillis() + 300_000, 3, 4);
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, claim(Optional.empty(), ahead));
+        claim(Optional.of(new Intent.Name(OTHER_KEY, RowStamp.NONE)), ahead);
+        fixture.assertSends(1);
+    }
+
+    private Future<GatewayResult> claim(Optional<Intent.Name> anchor, OperationId id) {
+        TransactionStep step = new TransactionStep.WriteIntent(
+                1, 200, anchor, Optional.of(PUT.action()), TransactionStep.Query.NOTHING);
+        return fixture.gateway.submit(PUT.withAction(step).withId(id));
     }
 
     @Test

@@ -45,7 +45,9 @@ final class BackupWorkload {
                 }
             });
         }
-        cluster.time().schedule(random.below(MAX_INTERVAL_MILLIS), () -> start(cluster));
+        // Runs with transactions last longer, and would spend most of their time on backups.
+        int factor = cluster.transactions().isPresent() ? 3 : 1;
+        cluster.time().schedule(random.below(factor * MAX_INTERVAL_MILLIS), () -> start(cluster));
     }
 
     boolean isDone() {

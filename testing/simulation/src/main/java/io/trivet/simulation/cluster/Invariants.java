@@ -5,6 +5,7 @@ import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
@@ -250,7 +251,13 @@ public final class Invariants {
         return Optional.ofNullable(newestChosen.get(new Register(partition, key)));
     }
 
+    /** Invariant 11: the chosen watermark covers the decisions of a purged row. */
     void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
+        OperationId covered = PurgeWatermark.of(newestChosenRow(partition, PurgeWatermark.KEY))
+                .newestId();
+        if (tombstone.state().transactions().decisions().newestId().isAbove(covered)) {
+            report("invariant 11: " + name(partition, key) + " is purged with a decision above " + covered);
+        }
         Register register = new Register(partition, key);
         purgedUnder.merge(register, ballot, Ballot::max);
         purged.merge(register, tombstone.stamp(), (a, b) -> b.isAbove(a) ? b : a);

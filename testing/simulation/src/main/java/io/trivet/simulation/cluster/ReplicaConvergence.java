@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Checks that, after healing, all voters converge on the same rows and removed replicas store none. Reads cannot show
@@ -52,7 +53,14 @@ final class ReplicaConvergence {
                     .flatMap(node -> replica(node, current).stream())
                     .noneMatch(replica -> replica.leaderBallots().containsKey(current));
             if (leaderless) {
-                replica(cluster.worker(map.assignment(partition).preferredLeader()), partition)
+                // The preferred leader may be retired (seed 100167).
+                IntStream.concat(
+                                IntStream.of(map.assignment(partition).preferredLeader()),
+                                map.config(partition).voters().stream())
+                        .mapToObj(cluster::worker)
+                        .filter(node -> !node.isRetired())
+                        .findFirst()
+                        .flatMap(node -> replica(node, current))
                         .ifPresent(replica -> replica.tryToLead(current));
             }
         }

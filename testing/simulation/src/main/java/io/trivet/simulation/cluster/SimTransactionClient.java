@@ -86,6 +86,10 @@ final class SimTransactionClient {
     }
 
     private Operation.Action randomWrite() {
+        if (cluster.profile().shape().keys() == 2) {
+            // Keys must come and go often, so that it can happen between the two reads of a transaction.
+            return random.oneIn(2) ? new Operation.Action.Delete() : RandomOperations.put(random, cluster);
+        }
         return switch (random.below(4)) {
             case 0 -> new Operation.Action.Delete();
             case 1 ->

@@ -109,16 +109,21 @@ public final class Simulation {
         }
     }
 
+    /** Without operations, nothing else would elect a leader for a partition that has lost its own (seed 104360). */
+    private void runWithLeaders(long maxMillis, BooleanSupplier done) {
+        ReplicaConvergence convergence = new ReplicaConvergence(cluster);
+        runUntil(cluster.time().now() + maxMillis, () -> {
+            convergence.electMissingLeaders();
+            return done.getAsBoolean();
+        });
+    }
+
     /** This check comes before the final reads, because a read would make a leader notice a forgotten intent. */
     private Optional<String> checkIntentsEnd() {
         if (cluster.transactions().isEmpty()) {
             return Optional.empty();
         }
-        ReplicaConvergence convergence = new ReplicaConvergence(cluster);
-        runUntil(cluster.time().now() + 20_000, () -> {
-            convergence.electMissingLeaders();
-            return cluster.invariants().anyIntent().isEmpty();
-        });
+        runWithLeaders(20_000, () -> cluster.invariants().anyIntent().isEmpty());
         return cluster.invariants()
                 .violation()
                 .or(() -> cluster.invariants()
@@ -141,7 +146,7 @@ public final class Simulation {
 
     private Optional<String> checkBackupCompletes() {
         return cluster.backupWorkload().flatMap(backups -> {
-            runUntil(cluster.time().now() + 120_000, backups::isDone);
+            runWithLeaders(120_000, backups::isDone);
             return cluster.invariants()
                     .violation()
                     .or(() -> Optional.of("stuck: no backup completes after healing")

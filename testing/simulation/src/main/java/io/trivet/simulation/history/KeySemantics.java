@@ -6,6 +6,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
@@ -14,6 +15,8 @@ import java.util.OptionalLong;
 
 /** Specifies how each operation changes a key, and which result it must return. */
 record KeySemantics(ValueIndex values, EtagIndex etags) {
+    static final KeyState ABSENT = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+
     private static final KeyState.Content ANY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
 
     /** Returns the state after an answered call, or empty if its result is impossible in this state. */
@@ -99,16 +102,11 @@ record KeySemantics(ValueIndex values, EtagIndex etags) {
     }
 
     private KeyState asState(KeyModel state) {
-        if (!state.isPresent()) {
-            return KeyState.absent(VectorClock.NONE, OperationId.NONE);
-        }
-        return new KeyState(
-                ANY_VALUE,
-                etags.stamp(state.etag()),
-                state.version(),
-                KeyState.NEVER,
-                0,
-                VectorClock.NONE,
-                RecentOperations.NONE);
+        return state.isPresent() ? present(etags.stamp(state.etag()), state.version()) : ABSENT;
+    }
+
+    /** Returns a state that has only the fields that conditions test. */
+    static KeyState present(RowStamp etag, long version) {
+        return new KeyState(ANY_VALUE, etag, version, KeyState.NEVER, 0, VectorClock.NONE, RecentOperations.NONE);
     }
 }

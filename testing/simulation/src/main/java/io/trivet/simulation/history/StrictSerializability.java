@@ -4,10 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.ArrayList;
@@ -148,16 +145,7 @@ public final class StrictSerializability {
 
     private static boolean holds(Condition.Matches condition, Map<Bytes, Cell> cells) {
         Cell cell = cells.get(condition.key());
-        KeyState state = cell == null
-                ? KeyState.absent(VectorClock.NONE, OperationId.NONE)
-                : new KeyState(
-                        new KeyState.Content.Value(Bytes.EMPTY, ""),
-                        cell.etag,
-                        cell.version,
-                        KeyState.NEVER,
-                        0,
-                        VectorClock.NONE,
-                        RecentOperations.NONE);
+        KeyState state = cell == null ? KeySemantics.ABSENT : KeySemantics.present(cell.etag, cell.version);
         return condition.precondition().check(state).isEmpty();
     }
 

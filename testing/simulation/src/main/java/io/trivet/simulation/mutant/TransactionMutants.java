@@ -81,8 +81,7 @@ final class TransactionMutants {
                                     "confirmed = ended.fate() == Fate.REMOVED",
                                     "confirmed = !remembered || ended.fate() == Fate.REMOVED")),
             Mutant.of(
-                    "T8: the anchor does not check the id",
-                    in("IntentApplier").replace("claim.anchor().isEmpty() && claim.write().isPresent()", "false")),
+                    "T8: the anchor does not check the id", in("IntentApplier").replace("claim.checksId()", "false")),
             Mutant.of(
                     "T8: the anchor accepts an id that is too old",
                     in("IntentApplier")
@@ -96,7 +95,6 @@ final class TransactionMutants {
                                     "stored.newestDroppedId()")),
             Mutant.of(
                     "T8: the purge watermark does not cover the decisions",
-                    RARE,
                     in("PurgeWatermark").replace("state.newestId()", "state.recent().newestId()")),
             Mutant.of(
                     "T8: a decline is not remembered",

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * <p>Requests for intents wait apart from the others, because they get the key last and in the order of their age.
  */
 final class Backlog {
+    /** A transaction that holds intents counts as this much older, because its wait also blocks other keys. */
+    private static final long HOLDER_BONUS_MILLIS = 1_000;
+
     private List<Caller> callers = List.of();
     private List<Caller> claims = List.of();
 
@@ -55,10 +58,14 @@ final class Backlog {
 
     /** Removes the request for an intent whose transaction is the oldest. */
     Caller takeOldestClaim() {
-        Caller oldest = Collections.min(
-                claims, Comparator.comparing(caller -> caller.operation().id()));
+        Caller oldest = Collections.min(claims, Comparator.comparingLong(Backlog::startMillis));
         claims.remove(oldest);
         return oldest;
+    }
+
+    private static long startMillis(Caller claim) {
+        boolean holder = ((TransactionStep) claim.operation().action()).holdsIntents();
+        return claim.operation().id().timeMillis() - (holder ? HOLDER_BONUS_MILLIS : 0);
     }
 
     Stream<Operation> operations() {

@@ -2,8 +2,6 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.KeySelection;
-import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
@@ -43,7 +41,7 @@ final class ExpirySweep {
         }
         replicaProbe = Optional.empty();
         KeySelection due = nextPage.orElseGet(() -> KeySelection.Due.until(leader.wallClockMillis()));
-        return readPage(leader, due)
+        return RetryingRequest.listOwnKeys(leader.proposer(), due)
                 .compose(
                         page -> FutureSequence.forEach(page.keys(), this::visit).map(page))
                 .compose(page -> {
@@ -51,22 +49,6 @@ final class ExpirySweep {
                     nextPage = page.hasMore() ? Optional.of(due.after(page.last())) : Optional.empty();
                     return page.hasMore() ? Future.succeededFuture() : finish();
                 });
-    }
-
-    /** Reads a page of keys from the leader's own replica. */
-    static Future<ReplicaResponse.KeyPage> readPage(Leader leader, KeySelection due) {
-        Proposer proposer = leader.proposer();
-        ReplicaRequest request = new ReplicaRequest.ListKeys(
-                proposer.partition(),
-                proposer.ballot(),
-                due,
-                leader.settings().limits().pageSize());
-        return RetryingRequest.sendBulkToOne(
-                        proposer,
-                        leader.env().self(),
-                        request,
-                        leader.settings().times().prepareTimeoutMillis())
-                .map(ReplicaResponse.KeyPage.class::cast);
     }
 
     private Future<Void> finish() {

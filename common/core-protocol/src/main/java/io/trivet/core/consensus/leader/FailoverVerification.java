@@ -62,7 +62,7 @@ final class FailoverVerification {
 
     /** The leader must resolve these intents, and lists must not trust the stored rows of their keys (T10). */
     private Future<Optional<KeySelection>> loadIntents(KeySelection selection) {
-        return ExpirySweep.readPage(leader, selection)
+        return RetryingRequest.listOwnKeys(proposer, selection)
                 .compose(page -> FutureSequence.forEachInBatches(page.keys(), stored -> learn(stored.key()))
                         .map(page.hasMore() ? Optional.of(selection.after(page.last())) : Optional.empty()));
     }

@@ -84,7 +84,7 @@ public final class IntentApplier {
 
     /** The anchor replays a known id, and rejects an id that it may have forgotten (T8). */
     private Optional<OperationOutcome> checkId(Operation operation, WriteIntent claim) {
-        return claim.anchor().isEmpty() && claim.write().isPresent()
+        return claim.checksId()
                 ? batch.newIdempotencyCheck().check(operation, batch.state().withRecentOperations(knownDecisions()))
                 : Optional.empty();
     }
@@ -166,17 +166,15 @@ public final class IntentApplier {
                 .findFirst()
                 .orElse(Observed.NO_FAILURE);
         int size = state.content().length();
-        Optional<Row> row = state.isPresent() && size <= query.maxValueBytes()
-                ? Optional.of(new Row(state.etag(), state.withoutRecentOperations()))
-                : Optional.empty();
+        Optional<Row> row = ChosenRow.found(state.etag(), state).row().filter(any -> size <= query.maxValueBytes());
         return new Observed(state.fencingNumber(), failed, size, row, intent, reply);
     }
 
     private boolean holds(Condition condition, KeyState state) {
         if (condition instanceof Condition.Held held) {
-            return LockCodec.decode(state.content()).stream()
-                    .flatMap(lock -> lock.at(batch.wallClockMillis()).holders().stream())
-                    .anyMatch(holder -> holder.leaseId().equals(held.leaseId()));
+            return LockCodec.decode(state.content())
+                    .flatMap(lock -> lock.at(batch.wallClockMillis()).holder(held.leaseId()))
+                    .isPresent();
         }
         return ((Condition.Matches) condition).precondition().check(state).isEmpty();
     }

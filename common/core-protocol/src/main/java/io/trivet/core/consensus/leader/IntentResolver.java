@@ -9,9 +9,7 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.TransactionStep.Decide;
-import io.trivet.core.data.TransactionStep.Inspect;
 import io.trivet.core.data.TransactionStep.Resolve;
-import io.trivet.core.data.TransactionStep.WriteIntent;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -50,9 +48,7 @@ final class IntentResolver {
 
     /** Ends deadlocks: a transaction that holds intents waits only briefly for a younger one that can still abort. */
     void onBlocked(Operation operation) {
-        boolean holdsIntents = operation.action() instanceof WriteIntent claim
-                        && claim.anchor().isPresent()
-                || operation.action() instanceof Inspect inspect && inspect.holdsIntents();
+        boolean holdsIntents = operation.action() instanceof TransactionStep step && step.holdsIntents();
         Resolution blocking = resolutions.get(operation.key());
         if (holdsIntents && blocking != null && !operation.id().isAbove(blocking.intent.transaction())) {
             blocking.hurry();
@@ -66,7 +62,6 @@ final class IntentResolver {
         private Scheduler.Cancellable timer = () -> {};
         private final long beganMillis = leader.nowMillis();
         private boolean hurried;
-        private boolean started;
 
         Resolution(Bytes key, Intent intent) {
             this.key = key;
@@ -86,7 +81,7 @@ final class IntentResolver {
 
         /** Most intents end by themselves within this time, and an abort would waste their work. */
         void hurry() {
-            if (!hurried && !started) {
+            if (!hurried) {
                 hurried = true;
                 timer.cancel();
                 long dueMillis = beganMillis + leader.settings().times().blockedMillis();
@@ -96,11 +91,8 @@ final class IntentResolver {
 
         /** The caller may be in the middle of a batch. */
         private void startSoon() {
-            if (!started) {
-                started = true;
-                timer.cancel();
-                leader.env().scheduler().runAtEndOfTurn(this::run);
-            }
+            hurried = true;
+            leader.env().scheduler().runAtEndOfTurn(this::run);
         }
 
         private void run() {

@@ -2,6 +2,7 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.consensus.leader.OperationIntake.Caller;
 import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.data.Intent;
@@ -23,6 +24,7 @@ final class KeyBatch {
     private final OperationIntake intake;
     private final WriteBatchApplier writes;
     private final PurgeWatermark watermark;
+    private final KeyCacheBudget memory;
     private final List<Caller> callers = new ArrayList<>();
     private KeyState stateForReads;
 
@@ -30,6 +32,7 @@ final class KeyBatch {
         this.intake = leader.intake();
         this.writes = intake.newBatch(before.step(), before.state(watermark), watermark.fencingFloor());
         this.watermark = watermark;
+        this.memory = leader.lane().cacheBudget();
         this.stateForReads = writes.state();
     }
 
@@ -47,19 +50,32 @@ final class KeyBatch {
     }
 
     private void apply(List<Caller> taken) {
-        for (Caller caller : intake.rejectOverdue(taken)) {
-            callers.add(caller);
-            if (!caller.isRead()) {
-                caller.setOutcome(apply(caller.request()));
-                respondIfRejected(caller);
+        for (Caller caller : taken) {
+            if (intake.checkDeadline(caller)) {
+                callers.add(caller);
+                if (!caller.isRead()) {
+                    caller.setOutcome(apply(caller.request()));
+                    respondIfRejected(caller);
+                }
             }
         }
     }
 
     private OperationOutcome apply(OperationRequest request) {
-        return request.operation().action() instanceof TransactionStep step
-                ? new IntentApplier(writes, watermark.newestId(), intake::isAnswered).apply(request.operation(), step)
-                : writes.apply(request.operation(), request.mayBeDuplicate());
+        if (!(request.operation().action() instanceof TransactionStep step)) {
+            return writes.apply(request.operation(), request.mayBeDuplicate());
+        }
+        return hasNoRoomFor(step)
+                ? Rejected.because(Reason.OVERLOADED)
+                : new IntentApplier(writes, watermark.newestId(), intake::isAnswered).apply(request.operation(), step);
+    }
+
+    /** An intent keeps its row in the cache. Without a limit, no memory would be left to load the anchor that ends it. */
+    private boolean hasNoRoomFor(TransactionStep step) {
+        return step instanceof TransactionStep.WriteIntent
+                && intent().isEmpty()
+                && writes.state().variableBytes() + step.valueBytes() > KeyLearner.SMALL_VALUE_BYTES
+                && memory.isExceeded();
     }
 
     /** Only a rejection is answered at once. A decline depends on the batch, which may never be chosen (F5). */

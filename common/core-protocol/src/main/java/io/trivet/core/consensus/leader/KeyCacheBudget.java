@@ -65,6 +65,12 @@ final class KeyCacheBudget {
         return cachedBytes + reservedBytes > 2 * maxBytes;
     }
 
+    /** Whether the keys in use alone exceed the limit. */
+    boolean isExceeded() {
+        evict();
+        return cachedBytes > maxBytes;
+    }
+
     /** Reserves memory for a value while its key is being learned. */
     boolean tryReserve(long bytes) {
         boolean fits = !isFull();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class KeyLearner {
     /** Smaller values load even when memory is full. The number of keys bounds them. */
-    private static final int SMALL_VALUE_BYTES = 1 << 10;
+    static final int SMALL_VALUE_BYTES = 1 << 10;
 
     private final Leader leader;
     private final Bytes key;

@@ -87,18 +87,8 @@ final class OperationIntake {
         leader.cache().get(operation.key()).submit(caller);
     }
 
-    /** Returns the callers that are still within their deadline. */
-    List<Caller> rejectOverdue(List<Caller> callers) {
-        List<Caller> inTime = new ArrayList<>(callers.size());
-        for (Caller caller : callers) {
-            if (checkDeadline(caller)) {
-                inTime.add(caller);
-            }
-        }
-        return inTime;
-    }
-
-    private boolean checkDeadline(Caller caller) {
+    /** Rejects the caller and returns false if its deadline has passed. */
+    boolean checkDeadline(Caller caller) {
         boolean late = caller.isOverdue(leader.nowMillis());
         if (late) {
             respond(caller, Rejected.because(Reason.DEADLINE_EXCEEDED));

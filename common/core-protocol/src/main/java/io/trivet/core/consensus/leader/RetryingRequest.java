@@ -2,6 +2,7 @@ package io.trivet.core.consensus.leader;
 
 import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.topology.WorkerSet;
@@ -94,6 +95,22 @@ final class RetryingRequest {
             Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
         WorkerSet only = WorkerSet.of(worker);
         return sendToOne(listener -> sendBulk(proposer, only, only, request, timeoutMillis, listener));
+    }
+
+    /** Reads a page of keys from the proposer's own replica. */
+    static Future<ReplicaResponse.KeyPage> listOwnKeys(Proposer proposer, KeySelection selection) {
+        ConsensusSettings settings = proposer.env().settings();
+        ReplicaRequest request = new ReplicaRequest.ListKeys(
+                proposer.partition(),
+                proposer.ballot(),
+                selection,
+                settings.limits().pageSize());
+        return sendBulkToOne(
+                        proposer,
+                        proposer.env().self(),
+                        request,
+                        settings.times().prepareTimeoutMillis())
+                .map(ReplicaResponse.KeyPage.class::cast);
     }
 
     private static Future<ReplicaResponse> sendToOne(Function<Listener, Future<Void>> sender) {

@@ -2,6 +2,7 @@ package io.trivet.core.consensus.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,15 +42,18 @@ class IntentTest {
     }
 
     private Future<OperationOutcome> send(Operation.Action action) {
-        Future<OperationResponse> response = cluster.execute("k", ++ids, action, false);
+        return send("k", action);
+    }
+
+    private Future<OperationOutcome> send(String key, Operation.Action action) {
+        Future<OperationResponse> response = cluster.execute(key, ++ids, action, false);
         cluster.scheduler.advance(1);
         return response.map(OperationResponse::outcome);
     }
 
-    private Observed claim(Operation.Action write) {
-        return (Observed)
-                send(new WriteIntent(ids, PATIENCE_MILLIS, Optional.empty(), Optional.of(write), Query.NOTHING))
-                        .result();
+    private OperationOutcome claim(String key, Operation.Action write) {
+        return send(key, new WriteIntent(ids, PATIENCE_MILLIS, Optional.empty(), Optional.of(write), Query.NOTHING))
+                .result();
     }
 
     private static Operation.Action put(String value) {
@@ -82,7 +86,7 @@ class IntentTest {
 
     @Test
     void aBlockedReadIsRejectedSoonAndSucceedsAfterThePatience() {
-        claim(put("never"));
+        claim("k", put("never"));
 
         Future<OperationOutcome> read = send(new Operation.Action.Get());
         assertFalse(read.isComplete());
@@ -97,7 +101,7 @@ class IntentTest {
 
     @Test
     void aListDoesNotTrustTheStoredRowOfAClaimedKeyAndWaitsForItsIntent() {
-        RowStamp intent = claim(put("new")).intent();
+        RowStamp intent = ((Observed) claim("k", put("new"))).intent();
         assertTrue(leader().cache().dirtyKeys().contains(KEY));
 
         Future<OperationOutcome> read = leader().execute(KEY, new Operation.Action.Get(), Long.MAX_VALUE);
@@ -122,6 +126,21 @@ class IntentTest {
         Observed second = (Observed) send(new Inspect(Query.NOTHING, false)).result();
 
         assertNotEquals(first.fencingNumber(), second.fencingNumber());
+    }
+
+    @Test
+    void largeIntentsCannotFillTheCache() {
+        String mebibyte = "v".repeat(1 << 20);
+        long limit = ConsensusSettings.DEFAULT.limits().laneCachedBytes() >> 20;
+        for (int i = 0; i <= limit; i++) {
+            assertInstanceOf(Observed.class, claim("large" + i, put(mebibyte)));
+        }
+        assertEquals(
+                OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED), claim("more", put(mebibyte)));
+        assertInstanceOf(Observed.class, claim("small", put("v")));
+
+        cluster.scheduler.advance(2 * PATIENCE_MILLIS);
+        assertInstanceOf(Observed.class, claim("more", put(mebibyte)));
     }
 
     @Test
