@@ -14,6 +14,7 @@ final class CliFailure extends RuntimeException {
     static final int UNKNOWN = 6;
     static final int LOCK_LOST = 7;
     static final int NOT_READY = 8;
+    static final int VALUES_LOST = 9;
     static final int CANNOT_RUN = 127;
     static final int CLOSED_PIPE = 141;
 
@@ -51,6 +52,7 @@ final class CliFailure extends RuntimeException {
         int code = switch (failure.type()) {
             case "no-such-key", "no-such-worker" -> NOT_FOUND;
             case "precondition-failed", "lock-timeout", "limit-exceeded" -> CONDITION_FAILED;
+            case "malformed-content" -> USAGE;
             default -> NOT_DONE;
         };
         String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";

@@ -28,7 +28,9 @@ import picocli.CommandLine.Parameters;
             "  get KEY",
             "  put KEY VALUE [ttl TIME] [content-type TYPE]",
             "  delete KEY",
-            "  increment KEY AMOUNT [ttl TIME] [max N]"
+            "  increment KEY AMOUNT [ttl TIME] [max N]",
+            "%nExit code 9 means that the writes were done, but a retry has lost the values",
+            "of the gets. Do not run the transaction again."
         },
         footer = {
             "  trivet txn if-absent order/7 put order/7 paid increment stock -1",
@@ -55,7 +57,7 @@ final class TransactionCommand extends ClientCommand {
         if (result.replayed()
                 && script.operations().stream().anyMatch(step -> step.name().equals("get"))) {
             throw new CliFailure(
-                    CliFailure.LOCAL,
+                    CliFailure.VALUES_LOST,
                     "The transaction was done, but a retry has lost the values of its gets. Do not run it again."
                             + " Read the keys instead.");
         }

@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
             "%nExit codes:",
             "  0 done           3 not found          6 outcome unknown",
             "  1 local failure  4 condition failed   7 lock lost",
-            "  2 wrong usage    5 not done           8 cluster not ready"
+            "  2 wrong usage    5 not done           8 cluster not ready",
+            "  9 done, but 'txn' has lost the values of its gets"
         })
 public final class TrivetCli {
     private final StandardStreams streams;

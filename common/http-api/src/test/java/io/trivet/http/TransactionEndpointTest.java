@@ -177,7 +177,7 @@ class TransactionEndpointTest {
             {'version':1}                          | 'key' or 'lock' is required
             {'key':'a','version':-1}               | current version
             {'key':'a','version':9223372036854775807} | current version
-            {'key':'a','if_match':'unquoted'}      | in double quotes
+            {'key':'a','if_match':'unquoted'}      | 'if_match' must be * or an ETag
             {'key':'a','value':1}                  | Unknown field 'value'
             {'lock':'job'}                         | needs the lock's name
             {'lock':'','lease':'LEASE'}            | needs the lock's name

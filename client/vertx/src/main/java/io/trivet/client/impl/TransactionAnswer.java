@@ -14,6 +14,7 @@ import java.util.function.Function;
 /** Implements {@link TransactionResult}. It decodes all results at once, so that a malformed response is retried. */
 final class TransactionAnswer implements TransactionResult {
     private final boolean replayed;
+    private final boolean committed;
 
     // In each map, the value null means that the result is unknown.
     private final Map<String, Optional<KeyValue>> reads = new HashMap<>();
@@ -22,7 +23,8 @@ final class TransactionAnswer implements TransactionResult {
     private final Map<String, Boolean> deletions = new HashMap<>();
 
     private TransactionAnswer(List<JsonObject> operations, JsonObject response, boolean committed) {
-        replayed = response.getBoolean("replayed");
+        this.replayed = response.getBoolean("replayed");
+        this.committed = committed;
         JsonArray results = response.getJsonArray("results");
         if (results.size() != operations.size()) {
             throw new IllegalArgumentException(results.size() + " results for " + operations.size() + " operations");
@@ -88,11 +90,13 @@ final class TransactionAnswer implements TransactionResult {
         return known(deletions, "delete", key);
     }
 
-    private static <T> T known(Map<String, T> results, String operation, String key) {
+    private <T> T known(Map<String, T> results, String operation, String key) {
         T result = find(results, operation, key);
         if (result == null) {
-            throw new IllegalStateException("The result of the " + operation + " of '" + key + "' is unknown, because"
-                    + " a retry has replayed the transaction's outcome. Read the key instead.");
+            String outcome =
+                    committed ? "The transaction was committed, so do not run it again." : "Nothing was changed.";
+            throw new IllegalStateException("A retry has lost the result of the " + operation + " of '" + key + "'. "
+                    + outcome + " Read the key instead.");
         }
         return result;
     }

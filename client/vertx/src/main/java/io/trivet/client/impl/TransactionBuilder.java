@@ -21,7 +21,7 @@ final class TransactionBuilder implements Transaction {
         this.client = client;
     }
 
-    /** A lock is the same wherever its key is split into prefix and name. Only the first slash always leaves a name. */
+    /** The server joins prefix and name again. Splitting at the first slash never leaves the name empty. */
     @Override
     public Transaction ifHeld(String lockKey, UUID leaseId) {
         int nameStart = OperationJson.checked(lockKey).indexOf('/') + 1;

@@ -18,7 +18,7 @@ import java.util.UUID;
  * @param idempotencyKey null if the client creates one
  */
 record TransactionCall(List<JsonObject> conditions, List<JsonObject> operations, UUID idempotencyKey) {
-    /** The request is slow, because the gateway waits for conflicting transactions. A second attempt would add one. */
+    /** The gateway waits for conflicting transactions. An early second attempt would only be one more conflict. */
     NodeRequest<TransactionResult> request() {
         NodeRequest<TransactionResult> request = new NodeRequest<>(
                 HttpMethod.POST,

@@ -70,7 +70,7 @@ final class WriteCertainty {
             return problem.toNotDone();
         }
         String advice = keyed
-                ? "the write may have been applied, or may still be. Read the key to check."
+                ? "the write may have been applied, or may still be. Read the data to check."
                 : "the command may have taken effect. You can safely repeat it.";
         return new OutcomeUnknownException(
                 problem.type(),

@@ -1,7 +1,6 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation.Action;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -146,8 +145,7 @@ public final class BatchEndpoint implements Endpoint {
         private void startNext(Iterator<Integer> operationsOfKey) {
             int index = operationsOfKey.next();
             ParsedOperation item = items.get(index);
-            int bytes =
-                    item.action() instanceof Action.Put put ? put.value().length() : item.isRead() ? BYTES_PER_READ : 0;
+            int bytes = item.isRead() ? BYTES_PER_READ : item.action().valueBytes();
             long millis = pacer.millisLeft();
             Optional<RequestAudit> audit = batchAudit
                     .filter(batch -> !item.isRead())

@@ -127,24 +127,16 @@ public final class LargeValueClassifier
 
     /** Returns whether the values that the transaction has sent and received count as small. */
     public static boolean isSmall(TransactionRequest transaction, TransactionOutcome.Decided result) {
-        int bytes = putBytes(transaction);
+        int bytes = transaction.putBytes();
         for (Row row : result.reads().values()) {
             bytes += row.state().content().length();
         }
         return bytes <= KeyState.Content.LARGE_BYTES;
     }
 
-    private static int putBytes(TransactionRequest transaction) {
-        int bytes = 0;
-        for (TransactionRequest.Item item : transaction.operations()) {
-            bytes += item.action() instanceof Action.Put put ? put.value().length() : 0;
-        }
-        return bytes;
-    }
-
     private Future<TransactionOutcome> queueIfLarge(
             TransactionRequest transaction, int maxReadBytes, long timeoutMillis) {
-        int bytes = putBytes(transaction);
+        int bytes = transaction.putBytes();
         return bytes <= KeyState.Content.LARGE_BYTES
                 ? runWithin(transaction, maxReadBytes, timeoutMillis)
                 : writes.run(bytes, timeoutMillis, millisLeft -> runWithin(transaction, maxReadBytes, millisLeft));

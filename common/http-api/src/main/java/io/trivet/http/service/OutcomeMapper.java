@@ -180,16 +180,16 @@ public final class OutcomeMapper {
             case ID_TOO_OLD ->
                 new ProblemException(
                         ProblemType.IDEMPOTENCY_KEY_TOO_OLD,
-                        "The idempotency key is older than 30 s, or older than all writes that this key remembers."
+                        "The idempotency key is older than 30 s, or older than all writes that a written key remembers."
                                 + " Nothing was changed by this request, but an earlier attempt may have been applied."
-                                + " Read the value to check, and use a new idempotency key if you retry.");
+                                + " Read the data to check, and use a new idempotency key if you retry.");
             case ID_FROM_THE_FUTURE ->
                 clientChoseId
                         ? new ProblemException(
                                 ProblemType.IDEMPOTENCY_KEY_FROM_THE_FUTURE,
                                 "The timestamp in the idempotency key is ahead of this node's clock."
                                         + " Nothing was changed by this request."
-                                        + " If you sent it before, read the key to check."
+                                        + " If you sent it before, read the data to check."
                                         + " Compare the clocks of your client and this node.")
                         : new ProblemException(
                                 ProblemType.UNAVAILABLE,
@@ -220,7 +220,7 @@ public final class OutcomeMapper {
                         "The write was started but not confirmed, so it may or may not take effect."
                                 + " Retry it with the header 'Idempotency-Key: " + id
                                 + "' within 30 s of the first attempt; it will be applied at most once."
-                                + " After that time, read the key to check.")
+                                + " After that time, read the data to check.")
                 .withField(OPERATION, id.toString());
     }
 }

@@ -17,6 +17,9 @@ import java.util.List;
  * the effect of the write, not the timeout or the API that was used.
  */
 public final class RequestFingerprint {
+    /** A transaction's hash covers other keys. A user of only one key must not be able to test guesses against it. */
+    private static final int TRANSACTION_BIT = 1;
+
     private long hash;
 
     private RequestFingerprint(long seed) {
@@ -24,7 +27,7 @@ public final class RequestFingerprint {
     }
 
     static int of(Bytes key, Action action, Precondition condition) {
-        return new RequestFingerprint(0).add(key).add(action).add(condition).toInt();
+        return new RequestFingerprint(0).add(key).add(action).add(condition).toInt() & ~TRANSACTION_BIT;
     }
 
     /** The order counts, because a verdict names conditions and operations by their positions. */
@@ -39,7 +42,7 @@ public final class RequestFingerprint {
             }
         }
         operations.forEach(item -> fingerprint.add(item.key()).add(item.action()));
-        return fingerprint.toInt();
+        return fingerprint.toInt() | TRANSACTION_BIT;
     }
 
     /**

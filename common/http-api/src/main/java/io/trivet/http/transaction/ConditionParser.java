@@ -4,6 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Precondition;
 import io.trivet.http.lock.LockParameters;
+import io.trivet.http.server.ProblemException;
 import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.RequestFieldParser;
@@ -38,13 +39,24 @@ final class ConditionParser {
     private void readField(String name) throws IOException {
         switch (name) {
             case "key" -> key = Optional.of(RequestFieldParser.key(input.string(name)));
-            case "if_match" -> tests.add(PreconditionParser.of(Optional.of(input.string(name)), Optional.empty()));
-            case "if_none_match" -> tests.add(PreconditionParser.of(Optional.empty(), Optional.of(input.string(name))));
+            case "if_match", "if_none_match" -> tests.add(onEtag(name));
+
             case "version" -> tests.add(atVersion(input.integer(name)));
             case "lock" -> lock = Optional.of(input.string(name));
             case "lease" -> lease = Optional.of(leaseId(input.string(name)));
             case "prefix" -> prefix = Optional.of(input.string(name));
             default -> throw input.unknownField(name, FIELDS);
+        }
+    }
+
+    private Precondition onEtag(String name) throws IOException {
+        Optional<String> etag = Optional.of(input.string(name));
+        try {
+            return name.equals("if_match")
+                    ? PreconditionParser.of(etag, Optional.empty())
+                    : PreconditionParser.of(Optional.empty(), etag);
+        } catch (ProblemException aboutAHeader) {
+            throw JsonReader.malformed("'" + name + "' must be * or an ETag, including the ETag's double quotes.");
         }
     }
 

@@ -4,7 +4,6 @@ import static io.trivet.core.transaction.TransactionRequest.MAX_KEYS;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
-import io.trivet.core.data.Operation.Action;
 import io.trivet.core.transaction.TransactionRequest.Item;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -76,7 +75,7 @@ final class TransactionParser {
             throw JsonReader.malformed("A transaction may " + (operation.isRead() ? "get" : "write") + " the key '"
                     + operation.key().text() + "' only once.");
         }
-        valueBytes += operation.action() instanceof Action.Put put ? put.value().length() : 0;
+        valueBytes += operation.action().valueBytes();
         if (valueBytes > maxValueBytes) {
             throw tooLarge("The values of all puts together exceed the limit of " + maxValueBytes + " bytes.");
         }

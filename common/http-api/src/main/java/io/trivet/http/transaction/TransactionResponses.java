@@ -146,13 +146,10 @@ final class TransactionResponses {
                 .withField("failed_operation", index);
     }
 
-    /** A transaction without writes changes nothing, so its outcome is never unknown. */
     private static ProblemException undecided(TransactionRequest transaction, GatewayResult result) {
         boolean clientChoseId = transaction.id().isPresent();
-        boolean isLate = result instanceof GatewayResult.NotApplied notApplied
-                ? notApplied.reason() == GatewayResult.Reason.DEADLINE
-                : transaction.isReadOnly();
-        if (!isLate) {
+        if (!(result instanceof GatewayResult.NotApplied refusal)
+                || refusal.reason() != GatewayResult.Reason.DEADLINE) {
             return OutcomeMapper.notConfirmed(result, clientChoseId);
         }
         ProblemException late = new ProblemException(

@@ -9,6 +9,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.http.server.EntityTags;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -92,6 +93,17 @@ class EtagAndFingerprintTest {
             }
         }
         assertEquals(prints.size(), new HashSet<>(prints).size());
+    }
+
+    @Test
+    void noSingleWriteCanHaveTheFingerprintOfATransaction() {
+        for (int i = 0; i < 20; i++) {
+            Bytes key = Bytes.utf8("k" + i);
+            assertEquals(0, RequestFingerprint.of(key, put("x", "t", 0), Precondition.NONE) & 1);
+            assertEquals(
+                    1,
+                    RequestFingerprint.of(List.of(), List.of(new TransactionRequest.Item(key, put("x", "t", 0)))) & 1);
+        }
     }
 
     @Test
