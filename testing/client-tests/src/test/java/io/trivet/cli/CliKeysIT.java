@@ -81,6 +81,7 @@ class CliKeysIT {
                 trivet(order).exits(4).err());
         trivet("txn delete order increment stock 9 max 5").exits(4);
         trivet("txn delete stock increment order 1").exits(5);
+        trivet("txn put stock 1 delete stock").exits(2);
         assertEquals(
                 "order\tput\nstock\t-1\n", trivet("txn get order get stock").out());
 
@@ -102,7 +103,7 @@ class CliKeysIT {
         UUID key = new UUID(System.currentTimeMillis() << 16 | 0x7000, Long.MIN_VALUE);
         String line = "txn --idempotency-key " + key + " increment a 1 get b";
         trivet(line).exits(0);
-        assertEquals(0, trivet(line).exits(1).bytes().length);
+        assertEquals(0, trivet(line).exits(9).bytes().length);
         assertEquals("1", trivet("get a").out());
     }
 

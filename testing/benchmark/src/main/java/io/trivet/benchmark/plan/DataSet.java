@@ -33,7 +33,7 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
         return new DataSet(count, Long.toString(OPENING_BALANCE).length());
     }
 
-    /** Returns the largest value that is preloaded. */
+    /** Returns the largest value that is preloaded. A data set with the shape of {@link #accounts} gets balances. */
     public String initialValue() {
         return equals(accounts(keys)) ? Long.toString(OPENING_BALANCE) : randomText(valueBytes);
     }

@@ -224,7 +224,12 @@ final class BankLoad {
                     JsonObject response = new JsonObject(completion.answer().content());
                     JsonObject count = response.getJsonArray("results").getJsonObject(0);
                     ledger.confirmed(transfer, Optional.ofNullable(count.getLong("counter")));
-                    replays += response.getBoolean("replayed") ? 1 : 0;
+                    if (response.getBoolean("replayed")) {
+                        replays++;
+                    } else if (!count.containsKey("counter")) {
+                        throw new GuaranteeViolation(
+                                "%s has no result, although it is not a replay: %s", transfer, completion);
+                    }
                 }
                 case UNKNOWN -> {
                     ledger.unknown(transfer);

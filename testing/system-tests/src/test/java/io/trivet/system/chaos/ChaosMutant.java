@@ -18,7 +18,8 @@ public record ChaosMutant(String name, String text, SourcePatch patch) {
             fromSimulation("unconfirmed", "a read is not confirmed"),
             fromSimulation("lower-ballot", "an acceptor takes a lower ballot"),
             fromSimulation("believing", "a leader trusts a row that no quorum stores"),
-            fromSimulation("no-wipe", "a joining replica keeps its old rows"));
+            fromSimulation("no-wipe", "a joining replica keeps its old rows"),
+            fromSimulation("half-transaction", "T5: a gateway drops the intents of its commit"));
 
     private static ChaosMutant fromSimulation(String name, String mutant) {
         return new ChaosMutant(name, mutant, Mutants.named(mutant).patch());

@@ -85,7 +85,7 @@ public final class RetriedOperation {
         });
     }
 
-    /** The method does not tell, because a transaction that only reads is a POST. */
+    /** The HTTP method does not identify a read, because a transaction that only reads is a POST. */
     private boolean isRead() {
         return !request.headers().containsKey(IDEMPOTENCY_KEY);
     }
