@@ -40,7 +40,6 @@ final class ConditionParser {
         switch (name) {
             case "key" -> key = Optional.of(RequestFieldParser.key(input.string(name)));
             case "if_match", "if_none_match" -> tests.add(onEtag(name));
-
             case "version" -> tests.add(atVersion(input.integer(name)));
             case "lock" -> lock = Optional.of(input.string(name));
             case "lease" -> lease = Optional.of(leaseId(input.string(name)));

@@ -70,7 +70,7 @@ final class KeyBatch {
                 : new IntentApplier(writes, watermark.newestId(), intake::isAnswered).apply(request.operation(), step);
     }
 
-    /** An intent keeps its row in the cache. Without a limit, no memory would be left to load the anchor that ends it. */
+    /** An intent keeps its row in the cache. Some memory must remain to load the anchor that ends it. */
     private boolean hasNoRoomFor(TransactionStep step) {
         return step instanceof TransactionStep.WriteIntent
                 && intent().isEmpty()
