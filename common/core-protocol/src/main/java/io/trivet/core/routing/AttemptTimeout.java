@@ -41,6 +41,14 @@ final class AttemptTimeout {
         return failover ? millis + settings.failoverExtraMillis() : millis;
     }
 
+    /**
+     * Leaves half of an operation's time for a failover. Otherwise operations with short timeouts would all wait for a
+     * dead leader.
+     */
+    long millisWithin(long operationMillis, boolean failover) {
+        return failover ? millis(true) : Math.min(millis, Math.max(settings.minMillis(), operationMillis / 2));
+    }
+
     private void refresh() {
         long[] sorted = Arrays.copyOf(latencies, Math.min(recorded, WINDOW));
         Arrays.sort(sorted);

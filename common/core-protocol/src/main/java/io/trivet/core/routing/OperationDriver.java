@@ -36,6 +36,7 @@ final class OperationDriver {
     private final GatewayRequest operation;
     private final RetrySafety retrySafety;
     private final Backoff backoff;
+    private final long timeoutMillis;
     private final long deadline;
     private final Promise<GatewayResult> promise = Promise.promise();
     /** The attempt whose response decides the next step. Empty during a pause or a map fetch. */
@@ -50,7 +51,8 @@ final class OperationDriver {
         this.operation = operation;
         this.retrySafety = new RetrySafety(gateway, operation, id);
         this.backoff = new Backoff(gateway.settings.pauses(), gateway.random);
-        this.deadline = gateway.scheduler.nowMillis() + operation.timeoutOr(gateway.settings.defaultTimeoutMillis());
+        this.timeoutMillis = operation.timeoutOr(gateway.settings.defaultTimeoutMillis());
+        this.deadline = gateway.scheduler.nowMillis() + timeoutMillis;
     }
 
     Future<GatewayResult> start() {
@@ -85,7 +87,9 @@ final class OperationDriver {
         long transferMillis = Math.min(
                 MAX_TRANSFER_MILLIS,
                 gateway.attemptTimeout.millis(false) * operation.action().largeBytes() / BYTES_PER_ATTEMPT_TIMEOUT);
-        schedule(gateway.attemptTimeout.millis(route.failover()) + transferMillis, () -> onTimeout(attempt));
+        schedule(
+                gateway.attemptTimeout.millisWithin(timeoutMillis, route.failover()) + transferMillis,
+                () -> onTimeout(attempt));
         awaited = Optional.of(attempt);
         gateway.workers
                 .send(route.worker(), retrySafety.request(attempt, partition(), deadline))

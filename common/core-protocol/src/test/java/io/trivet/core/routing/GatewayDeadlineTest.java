@@ -29,6 +29,14 @@ class GatewayDeadlineTest {
         assertEquals(0, fixture.scheduler.timers());
     }
 
+    /** Seed 274791 with transactions found this fault. */
+    @Test
+    void anOperationWithAShortTimeoutStillFailsOver() {
+        fixture.gateway.submit(GET.withTimeoutMillis(ATTEMPT_TIMEOUT));
+        fixture.advance(ATTEMPT_TIMEOUT / 2);
+        fixture.last().assertIs(1, true, true);
+    }
+
     @Test
     void aReadIsNeverUnknown() {
         Future<GatewayResult> result = fixture.gateway.submit(GET);
