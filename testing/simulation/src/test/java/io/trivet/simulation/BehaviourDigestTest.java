@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("3e438a4bfab178de", digest("--seeds", "100"));
+        assertEquals("dda78c5092f8d839", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("875bfe7e82e3517f", digest("--seeds", "30", "--watch"));
+        assertEquals("37d351fc355c06de", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("79e5d1cd9b076f08", digest("--seeds", "15", "--transactions"));
+        assertEquals("3bfab9b01d688148", digest("--seeds", "15", "--transactions"));
     }
 }

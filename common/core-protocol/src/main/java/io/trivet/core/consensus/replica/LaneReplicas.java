@@ -72,9 +72,23 @@ public final class LaneReplicas {
             return storage.checkFence().map(fenceHeld -> new ReplicaResponse.Confirmed(refusedBallots(confirm)));
         }
         PartitionReplica replica = replica(request.partition());
+        if (request instanceof ReplicaRequest.Prepare prepare && !replica.hasConfig() && isOutdated(prepare)) {
+            return Future.succeededFuture(
+                    new ReplicaResponse.WrongEpoch(map.map(known -> known.config(prepare.partition()))));
+        }
         return request instanceof ReplicaRequest.ProbeLeader probe
                 ? replica.answerProbe(probe.needsQuorum())
                 : replica.handle(request);
+    }
+
+    /** A late prepare must not create a replica that the map has already removed, because its rows would stay. */
+    private boolean isOutdated(ReplicaRequest.Prepare prepare) {
+        int partition = prepare.partition();
+        return map.filter(known -> partition >= ClusterMap.MAP_PARTITION
+                        && partition < known.partitions().size())
+                .filter(known ->
+                        prepare.config().epoch() < known.config(partition).epoch())
+                .isPresent();
     }
 
     /** Memory is reliable only after the fence check. A newer process could have promised a higher ballot (F11). */

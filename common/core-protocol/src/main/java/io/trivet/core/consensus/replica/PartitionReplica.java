@@ -121,6 +121,10 @@ final class PartitionReplica {
                 && Ballot.max(ballots.highest(), acceptor.promise()).epoch() < config().epoch();
     }
 
+    boolean hasConfig() {
+        return acceptor.config().isPresent();
+    }
+
     private PartitionConfig config() {
         return acceptor.config().orElseThrow();
     }

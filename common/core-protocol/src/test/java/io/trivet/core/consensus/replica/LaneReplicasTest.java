@@ -13,6 +13,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
@@ -22,9 +23,13 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -357,5 +362,24 @@ class LaneReplicasTest {
                 .forEach(promise -> promise.complete(new ReplicaResponse.Promised(Ballot.NONE)));
         cluster.scheduler.advance(60_000);
         assertTrue(first.isComplete() && second.isComplete());
+    }
+
+    /** Seed 193734 with transactions found this fault. */
+    @Test
+    void aLatePrepareCreatesNoReplicaThatTheMapHasRemoved() {
+        cluster.open(OTHER);
+        ClusterMap map = ConsensusFixtures.map(OTHER);
+        PartitionConfig before = PartitionConfig.of(map.config(P).epoch(), WorkerSet.of(SELF, OTHER, 3));
+        PartitionConfig after = PartitionConfig.of(before.epoch() + 1, WorkerSet.of(OTHER, 3));
+        ReplicaEnvironment env = ConsensusFixtures.environment(
+                SELF, (worker, request) -> Future.failedFuture("unused"), scheduler, ConsensusSettings.DEFAULT);
+        LaneReplicas empty = LaneReplicas.open(env, new InMemoryStorage(new InMemoryRows(0)), any -> true)
+                .result();
+        empty.applyMap(map.withPartition(P, after, OTHER));
+
+        Future<ReplicaResponse> response =
+                empty.handle(new ReplicaRequest.Prepare(P, Ballot.of(before.epoch(), 1, OTHER), 1, before));
+
+        assertEquals(new ReplicaResponse.WrongEpoch(Optional.of(after)), response.result());
     }
 }
