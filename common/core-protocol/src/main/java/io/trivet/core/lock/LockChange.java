@@ -42,7 +42,9 @@ public final class LockChange {
     }
 
     private Optional<Kind> run(OnLock action, long fencingNumber) {
-        Optional<Holder> holder = state().holder(action.leaseId());
+        Optional<Holder> holder = holders.stream()
+                .filter(any -> any.leaseId().equals(action.leaseId()))
+                .findFirst();
         if (action instanceof Abandon abandon) {
             abandon(abandon);
         } else if (holder.isEmpty()) {
@@ -85,8 +87,11 @@ public final class LockChange {
 
     /** Paused waiters give way. Otherwise many short waits could fill the lock. */
     private boolean makeRoom() {
-        return LockCodec.fits(holders, waiters)
-                || waiters.removeIf(waiter -> waiter.waitsUntil() <= now) && LockCodec.fits(holders, waiters);
+        if (LockCodec.fits(holders, waiters)) {
+            return true;
+        }
+        waiters.removeIf(waiter -> waiter.waitsUntil() <= now);
+        return LockCodec.fits(holders, waiters);
     }
 
     private void grant(Acquire request, long fencingNumber) {

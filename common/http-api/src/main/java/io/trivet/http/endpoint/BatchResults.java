@@ -94,6 +94,6 @@ final class BatchResults {
         return "The write was started but not confirmed, so it may or may not take effect."
                 + " Retry it with \"idempotency_key\": \"" + id
                 + "\" within 30 s of the first attempt; it will be applied at most once."
-                + " After that time, read the key to check.";
+                + " After that time, read the data to check.";
     }
 }

@@ -209,7 +209,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                         ProblemType.INTERNAL_ERROR,
                         "The request failed with an internal error; see this node's log."
                                 + " A write may or may not have been applied."
-                                + " Read the key to check, or retry with the same Idempotency-Key.")
+                                + " Read the data to check, or retry with the same Idempotency-Key.")
                 .toResponse();
     }
 
