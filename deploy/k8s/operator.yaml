@@ -224,6 +224,7 @@ spec:
                         WATCH_BACKLOG: {x-kubernetes-int-or-string: true}
                         WATCH_HEARTBEAT: {x-kubernetes-int-or-string: true}
                         BOOTSTRAP_TIMEOUT: {x-kubernetes-int-or-string: true}
+                        LEADER_ZONES: {x-kubernetes-int-or-string: true}
                         MAX_PARTITION_MOVES: {x-kubernetes-int-or-string: true}
                     resources:
                       description: The requests and limits of the container. They replace the default as a whole.

@@ -55,6 +55,17 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="TrivetUnderReplicated", cluster="stuck"}'}
 
+  - name: a zone's majority counts only if the cluster does not spread the replicas
+    interval: 1m
+    input_series:
+      - {series: 'trivet_partitions_zone_dependent{cluster="uneven", node="w1"}', values: 40x70}
+      - {series: 'trivet_partitions_zone_dependent{cluster="spreading", node="w1"}', values: 0x30 40-1x39}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 61m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TrivetZoneHoldsMajority", cluster="uneven"}'}
+
   - name: w1 has lasting problems, and w2 has brief ones
     interval: 1m
     input_series:

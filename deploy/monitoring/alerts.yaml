@@ -33,6 +33,14 @@ groups:
           summary: '{{ $value }} partitions have fewer live replicas than configured.'
           runbook: docs/how-to/monitor.md#trivetunderreplicated
 
+      - alert: TrivetZoneHoldsMajority
+        expr: max by (cluster, namespace, job) (trivet_partitions_zone_dependent) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} partitions would not survive the loss of one zone.'
+          runbook: docs/how-to/monitor.md#trivetzoneholdsmajority
+
       - alert: TrivetNodeDown
         expr: up{job=~".*trivet.*"} == 0
         for: 3m

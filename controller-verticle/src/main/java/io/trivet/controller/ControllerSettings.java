@@ -2,6 +2,7 @@ package io.trivet.controller;
 
 import io.trivet.console.ConsoleSettings;
 import io.trivet.core.planning.Planner;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
@@ -49,6 +50,11 @@ record ControllerSettings(
             "3",
             "The number of workers that store each key: 1, 3, 5 or 7. You can change it in a"
                     + " running cluster. Use the same value on all controllers.");
+    private static final Setting<Optional<List<String>>> LEADER_ZONES = Setting.optional(
+            "LEADER_ZONES",
+            SettingType.listOf(SettingType.NAME),
+            "The zones whose workers should lead the partitions, best first. If unset, all workers lead equally many."
+                    + " You can change it in a running cluster. Use the same value on all controllers.");
     private static final Setting<Integer> MAX_PARTITION_MOVES = Setting.of(
             "MAX_PARTITION_MOVES",
             SettingType.integer(1, 10_000),
@@ -87,6 +93,7 @@ record ControllerSettings(
                     BOOTSTRAP_TIMEOUT,
                     PARTITIONS,
                     REPLICAS,
+                    LEADER_ZONES,
                     MAX_PARTITION_MOVES,
                     WRITE_QUORUM),
             List.of(QUORUM_IS_MAJORITY, REPLICAS_ARE_ODD, MAP_VOTERS_ARE_ODD));
@@ -111,7 +118,11 @@ record ControllerSettings(
                         configuration.get(MAP_VOTERS),
                         configuration.get(BOOTSTRAP_WORKERS),
                         configuration.get(BOOTSTRAP_TIMEOUT).toMillis()),
-                new Planner.Settings(configuration.get(REPLICAS), configuration.get(MAX_PARTITION_MOVES)),
+                new Planner.Settings(
+                        new ClusterPolicy(
+                                configuration.get(REPLICAS),
+                                configuration.get(LEADER_ZONES).orElse(List.of())),
+                        configuration.get(MAX_PARTITION_MOVES)),
                 ConsoleSettings.read(configuration));
     }
 }

@@ -18,6 +18,9 @@ final class MapChangeLog {
         if (before.replicationFactor() != after.replicationFactor()) {
             changes.add("replicas per partition set to " + after.replicationFactor());
         }
+        if (!before.policy().leaderZones().equals(after.policy().leaderZones())) {
+            changes.add("leader zones set to " + after.policy().leaderZones());
+        }
         if (!before.mapVoters().equals(after.mapVoters())) {
             changes.add("map voters set to " + after.mapVoters());
         }

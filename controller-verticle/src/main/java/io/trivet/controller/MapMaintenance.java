@@ -9,6 +9,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.topology.ZoneRisk;
 import io.trivet.membership.LostWorkerDetector;
 import io.trivet.membership.NodeInfo;
 import java.util.HashSet;
@@ -34,6 +35,7 @@ final class MapMaintenance {
     private final Planner planner;
     private final Set<UUID> loggedNameClashes = new HashSet<>();
 
+    private Map<String, Long> loggedZoneRisks = Map.of();
     private int votersSyncedEpoch = -1;
     private Optional<Idle> idle = Optional.empty();
 
@@ -78,7 +80,23 @@ final class MapMaintenance {
         }
         Optional<ClusterMap> next = continueRecovery(map, health).or(() -> planner.nextMap(map, health));
         idle = next.isPresent() ? Optional.empty() : Optional.of(now);
+        if (next.isEmpty()
+                && map.partitions().stream().noneMatch(each -> each.config().isJoint())) {
+            warnOfZones(map);
+        }
         return next;
+    }
+
+    private void warnOfZones(ClusterMap map) {
+        Map<String, Long> risks = ZoneRisk.partitionsByZone(map);
+        if (!risks.equals(loggedZoneRisks)) {
+            loggedZoneRisks = risks;
+            risks.forEach((zone, partitions) -> LOG.warn(
+                    "The zone {} holds a majority of the replicas of {} partitions. If it fails, they are unavailable."
+                            + " Use at least three zones with equally many workers.",
+                    zone,
+                    partitions));
+        }
     }
 
     /** A recovery skips partitions whose survivors are down. This completes it once they are back. */

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -64,6 +65,11 @@ final class LaneReplicaClient implements ReplicaClient {
     void setLocalReplicas(int worker, LaneReplicas replicas) {
         self = worker;
         localReplicas = Optional.of(replicas);
+    }
+
+    @Override
+    public RoundTrips roundTrips() {
+        return directory.roundTrips();
     }
 
     /** Other workers may have a different number of lanes, so the result depends on the partition. */
@@ -133,7 +139,9 @@ final class LaneReplicaClient implements ReplicaClient {
                 .orElseGet(() -> Future.failedFuture("worker " + worker + " is not reachable"))
                 .map(response -> {
                     if (!isScan(request)) {
-                        latency.record(sentAt, scheduler.nowMillis());
+                        long now = scheduler.nowMillis();
+                        // Distance is not load.
+                        latency.record(Math.min(now, sentAt + roundTrips().millisTo(worker)), now);
                     }
                     return ((RpcResponse.FromReplica) response).response();
                 });

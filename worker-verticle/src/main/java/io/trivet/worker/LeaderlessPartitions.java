@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Finds partitions without a leader that this worker should lead.
@@ -53,7 +52,7 @@ final class LeaderlessPartitions {
             if (!leaderless) {
                 leaderlessSince.remove(partition);
             } else if (leaderlessMillis(partition, now)
-                    >= GRACE_MILLIS + TURN_MILLIS * candidatesBefore(map.assignment(partition), self)) {
+                    >= GRACE_MILLIS + TURN_MILLIS * candidatesBefore(map, partition, self)) {
                 due.add(partition);
             }
         }
@@ -71,10 +70,8 @@ final class LeaderlessPartitions {
         return Quorum.of(config).isReachedBy(WorkerSet.of(reachable));
     }
 
-    /** The preferred leader is the first candidate, followed by the voters in order. */
-    private long candidatesBefore(ClusterMap.Assignment assignment, int self) {
-        return IntStream.concat(IntStream.of(assignment.preferredLeader()), assignment.config().voters().stream())
-                .distinct()
+    private long candidatesBefore(ClusterMap map, int partition, int self) {
+        return map.leaderCandidates(partition)
                 .takeWhile(worker -> worker != self)
                 .filter(nodes::canLead)
                 .count();

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 
 /**
  * Adjusts which partitions this worker leads. Twice a second it claims leaderless partitions and returns others to
@@ -114,9 +113,7 @@ final class LeadershipManager {
     }
 
     private OptionalInt successor(int number, ClusterMap map, int partition) {
-        return IntStream.concat(
-                        IntStream.of(map.assignment(partition).preferredLeader()),
-                        map.config(partition).voters().stream())
+        return map.leaderCandidates(partition)
                 .filter(worker -> worker != number && membership.nodeList().canLead(worker))
                 .findFirst();
     }

@@ -66,17 +66,27 @@ final class PreferredLeaderRestorer {
         List<Transfer> due = new ArrayList<>();
         for (int partition : new TreeSet<>(led)) {
             if (partition >= 0 && partition < map.partitions().size() && due.size() < MAX_TRANSFERS_PER_ROUND) {
-                ClusterMap.Assignment assignment = map.assignment(partition);
-                if (assignment.preferredLeader() != self
-                        && isStable(ledSince.get(partition), now)
-                        && isStablyHealthy(assignment.preferredLeader(), now)
-                        && !isWarmingUp(assignment.preferredLeader(), partition, map, now)
-                        && !isBackingOff(assignment.preferredLeader(), partition, now)) {
-                    due.add(new Transfer(partition, assignment.preferredLeader()));
-                }
+                betterLeader(self, map, partition, now)
+                        .filter(to -> isStable(ledSince.get(partition), now)
+                                && !isWarmingUp(to, partition, map, now)
+                                && !isBackingOff(to, partition, now))
+                        .ifPresent(to -> due.add(new Transfer(partition, to)));
             }
         }
         return due;
+    }
+
+    /** While the preferred leader is down, a voter in a better zone than this worker's should lead. */
+    private Optional<Integer> betterLeader(int self, ClusterMap map, int partition, long now) {
+        int preferred = map.assignment(partition).preferredLeader();
+        if (preferred == self) {
+            return Optional.empty();
+        }
+        return map.leaderCandidates(partition)
+                .filter(worker -> worker == preferred || map.leaderRank(worker) < map.leaderRank(self))
+                .filter(worker -> isStablyHealthy(worker, now))
+                .boxed()
+                .findFirst();
     }
 
     /** The partition's number decides its turn, so that all workers follow one schedule. */

@@ -3,6 +3,8 @@ package io.trivet.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterPolicy;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
@@ -175,5 +177,19 @@ final class PreferredLeaderRestorerTest {
         led = new TreeSet<>(IntStream.range(0, 60).boxed().toList());
         pass(2_000, 1);
         assertEquals(8, due(led).size());
+    }
+
+    @Test
+    void aVoterInABetterZoneLeadsWhileThePreferredLeaderIsDown() {
+        WorkerInfo self = MembershipSamples.worker(1);
+        ClusterMap zoned = map.nextVersion()
+                .worker(new WorkerInfo(1, self.identity(), "w1", 1, 0, self.state(), "", "far"))
+                .policy(new ClusterPolicy(3, List.of("z")))
+                .build();
+        pass(2_000, zoned.version());
+
+        assertEquals(
+                List.of(new PreferredLeaderRestorer.Transfer(2, 0)),
+                restorer.dueTransfers(1, zoned, Set.of(2), here.scheduler().nowMillis()));
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.membership;
 
+import io.trivet.core.topology.RoundTrips;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,4 +17,8 @@ public interface AddressLookup {
 
     /** The main endpoint of a node that reports the highest map version. */
     Optional<String> newestMapAddress();
+
+    default RoundTrips roundTrips() {
+        return RoundTrips.NONE;
+    }
 }

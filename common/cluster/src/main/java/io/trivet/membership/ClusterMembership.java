@@ -7,6 +7,7 @@ import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.HeartbeatCodec;
+import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RelayTransport;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -44,6 +45,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
     private static final long SILENT_AFTER_MILLIS = 2_000;
     private static final long MAP_TIMEOUT_MILLIS = 2_000;
+    private static final long PING_TIMEOUT_MILLIS = 2_000;
 
     private final Vertx vertx;
     private final String name;
@@ -138,7 +140,14 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         return observe().onSuccess(joined -> {
             publisher.start(() -> relayNodes.remember(connection.session().map(heartbeat)));
             relays.start();
+            new RoundTripMeter(nodeList, scheduler, this::ping, () -> relayNodes.own).start();
         });
+    }
+
+    private Future<?> ping(NodeInfo node) {
+        return mainEndpoint
+                .orElseThrow()
+                .send(node.address(EventBusAddresses.MAIN_ENDPOINT), new RpcRequest.Ping(), PING_TIMEOUT_MILLIS);
     }
 
     /** Receives heartbeats and cluster maps, but publishes no heartbeats. So no other node lists this process. */

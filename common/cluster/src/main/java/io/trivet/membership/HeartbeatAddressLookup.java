@@ -1,6 +1,7 @@
 package io.trivet.membership;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.membership.ClusterMembership.LocalLanes;
 import io.trivet.transport.message.EventBusAddresses;
 import java.util.Comparator;
@@ -17,6 +18,11 @@ public final class HeartbeatAddressLookup implements AddressLookup {
     public HeartbeatAddressLookup(NodeList nodeList, Supplier<LocalLanes> localLanes) {
         this.nodeList = nodeList;
         this.localLanes = localLanes;
+    }
+
+    @Override
+    public RoundTrips roundTrips() {
+        return nodeList.roundTrips();
     }
 
     @Override

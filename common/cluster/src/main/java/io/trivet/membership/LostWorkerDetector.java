@@ -34,6 +34,7 @@ public final class LostWorkerDetector {
     private final Map<UUID, Long> inMapSince = new HashMap<>();
     private final Map<UUID, Long> downSince = new HashMap<>();
     private volatile WorkerSet down = WorkerSet.empty();
+    private volatile WorkerSet failing = WorkerSet.empty();
 
     public LostWorkerDetector(NodeList nodeList, Scheduler scheduler, FailureDetectionSettings settings) {
         this.nodeList = nodeList;
@@ -79,6 +80,7 @@ public final class LostWorkerDetector {
             }
         }
         down = workersMatching(map, worker -> downSince.containsKey(worker.identity()));
+        failing = workersMatching(map, worker -> health(worker, now) != NodeHealth.UP);
     }
 
     /**
@@ -123,9 +125,9 @@ public final class LostWorkerDetector {
         return down;
     }
 
-    /** Like {@link #downWorkers}, but takes no lock and may be out of date. */
-    public WorkerSet recentlyDownWorkers() {
-        return down;
+    /** Returns the workers that are suspect or down. This method takes no lock, and may be out of date. */
+    public WorkerSet recentlyFailingWorkers() {
+        return failing;
     }
 
     public synchronized ClusterHealth clusterHealth(ClusterMap map) {

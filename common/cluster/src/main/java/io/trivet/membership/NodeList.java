@@ -1,6 +1,7 @@
 package io.trivet.membership;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.transport.cluster.SessionId;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.HeartbeatCodec;
@@ -39,6 +40,7 @@ public final class NodeList {
     private final Listener listener;
     private final Map<String, NodeInfo> byProcess = new TreeMap<>();
     private volatile Snapshot snapshot = new Snapshot(List.of());
+    private volatile RoundTrips roundTrips = RoundTrips.NONE;
     private long nextExpiryCheck = Long.MIN_VALUE;
 
     /**
@@ -55,6 +57,10 @@ public final class NodeList {
 
     public Snapshot snapshot() {
         return snapshot;
+    }
+
+    public RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     public List<NodeInfo> liveNodes() {
@@ -93,6 +99,10 @@ public final class NodeList {
     }
 
     // ---------------------------------------------------------------- updates, on one event loop
+
+    void setRoundTrips(RoundTrips measured) {
+        roundTrips = measured;
+    }
 
     /** Decodes and records a heartbeat. Malformed input and unknown formats are dropped. */
     public void receive(Buffer body) {

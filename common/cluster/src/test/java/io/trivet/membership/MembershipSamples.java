@@ -61,6 +61,13 @@ public final class MembershipSamples {
         return new Heartbeat.Node(role, name, session, number, lanes, "http://" + name, "z", "1");
     }
 
+    /** The heartbeat of the controller c1, which is apart from the workers' zone. */
+    public static Heartbeat controllerInOtherZone(InMemoryNode sender) {
+        Heartbeat.Node node =
+                new Heartbeat.Node(Role.CONTROLLER, "c1", sender.session(), OptionalInt.empty(), 0, "", "other", "1");
+        return new Heartbeat(node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
+    }
+
     /** The heartbeat of a worker that is in the map and serves. */
     public static Heartbeat worker(
             InMemoryNode sender, int number, int lanes, long mapVersion, Map<Integer, Ballot> leads) {

@@ -4,7 +4,9 @@ import static io.trivet.doctor.CheckResult.Status.PROBLEM;
 import static io.trivet.doctor.CheckResult.Status.WARNING;
 import static io.trivet.doctor.CheckResult.list;
 
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.doctor.CheckResult.Finding;
+import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts.Link;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,12 +16,13 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Checks the connections between the nodes that have answered, in both directions, and their clocks. */
 record NetworkChecks(Examination found) {
-    /** A failover waits only 100 ms for a leader's answer, unless it has seen that leader to be slow. */
+    /** Within a zone, a failover waits only 100 ms for a leader's answer, unless it has seen that leader to be slow. */
     private static final long SLOW_MICROS = 50_000;
 
     private static final long CLOCK_WARNING_MILLIS = 500;
@@ -57,12 +60,13 @@ record NetworkChecks(Examination found) {
                         "Messages need a third node as a relay from " + relayed + ".",
                         "The direct connection is broken. Requests are slower, and depend on the third node.",
                         CHECK_PORTS)));
-        describe(all, direction -> micros(direction) > SLOW_MICROS, slow -> slow + " (" + millis(micros(slow)) + ")")
+        describe(all, this::isSlow, slow -> slow + " (" + millis(micros(slow)) + ")")
                 .ifPresent(slow -> findings.add(new Finding(
                         WARNING,
                         "Round trips are slow from " + slow + ".",
                         "Every read and write waits for a round trip between replicas.",
-                        "Check whether these nodes are overloaded. Keep all nodes in one region.")));
+                        "Check whether these nodes are overloaded."
+                                + " If they are in different regions, give each region its own ZONE.")));
         LongSummaryStatistics micros =
                 all.stream().mapToLong(NetworkChecks::micros).summaryStatistics();
         return CheckResult.of(
@@ -70,6 +74,19 @@ record NetworkChecks(Examination found) {
                 "%d nodes reach each other directly. Round trips take %s to %s."
                         .formatted(found.facts().size(), millis(micros.getMin()), millis(micros.getMax())),
                 findings);
+    }
+
+    private boolean isSlow(Direction direction) {
+        boolean sameZone = zone(direction.from).equals(zone(direction.to));
+        return micros(direction) > (sameZone ? SLOW_MICROS : TimeUnit.MILLISECONDS.toMicros(RoundTrips.MAX_MILLIS));
+    }
+
+    private Optional<String> zone(String name) {
+        return found.nodes().stream()
+                .map(NodeStatus::node)
+                .filter(node -> node.name().equals(name))
+                .map(NodeStatus.Node::zone)
+                .findFirst();
     }
 
     private List<Direction> directions() {

@@ -9,6 +9,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.topology.ZoneRisk;
 import io.trivet.doctor.CheckResult.Finding;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts.Postgres;
@@ -125,11 +126,18 @@ record ReplicaChecks(Examination found) {
         }
         ClusterMap map = found.partitions().get().map();
         Map<String, List<WorkerInfo>> zones = group(map, worker -> Optional.of(worker.zone()));
+        List<Finding> findings = new ArrayList<>();
+        map.policy().leaderZones().stream()
+                .filter(zone -> !zones.containsKey(zone))
+                .forEach(zone -> findings.add(new Finding(
+                        WARNING,
+                        "LEADER_ZONES names the zone " + zone + ", which has no worker.",
+                        "The leaders may be far from your clients.",
+                        "Use only these zones in LEADER_ZONES: " + list(List.copyOf(zones.keySet())) + ".")));
         if (zones.size() <= 1) {
             String summary = "All workers are in one zone, which is fine unless some share a machine or a rack.";
-            return CheckResult.of("zones", summary, List.of());
+            return CheckResult.of("zones", summary, findings);
         }
-        List<Finding> findings = new ArrayList<>();
         if (zones.containsKey(NodeStatus.Node.DEFAULT_ZONE)) {
             findings.add(new Finding(
                     WARNING,
@@ -137,16 +145,12 @@ record ReplicaChecks(Examination found) {
                     "Workers without a zone count as one further zone, wherever they run.",
                     "Set ZONE on these workers, and restart them one at a time."));
         }
-        zones.forEach((zone, workers) -> {
-            long partitions = partitionsThatNeed(map, workers);
-            if (partitions > 0) {
-                findings.add(new Finding(
+        ZoneRisk.partitionsByZone(map)
+                .forEach((zone, partitions) -> findings.add(new Finding(
                         WARNING,
                         "The zone " + zone + " holds a majority of the replicas of " + share(map, partitions) + ".",
                         "If that zone fails, these partitions are unavailable.",
-                        "Use at least three zones with equally many workers. The cluster then moves the replicas."));
-            }
-        });
+                        "Use at least three zones with equally many workers. The cluster then moves the replicas.")));
         return CheckResult.of("zones", "Any one of the " + zones.size() + " zones may fail.", findings);
     }
 

@@ -71,7 +71,9 @@ final class ClusterKeyListing implements KeyListing {
         private final PageMerger merger;
         private final IntUnaryOperator limitForPartitions;
         private final Promise<PageMerger> done = Promise.promise();
-        private long timeoutMillis = FIRST_TIMEOUT_MILLIS;
+        /** The request goes to a leader, which confirms its ballot with other replicas. */
+        private long timeoutMillis =
+                FIRST_TIMEOUT_MILLIS + 2 * cluster.roundTrips().longestMillis();
 
         PageRequest(Query query, long deadline, IntUnaryOperator limitForPartitions) {
             this.limitForPartitions = limitForPartitions;

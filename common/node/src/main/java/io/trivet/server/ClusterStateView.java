@@ -5,6 +5,7 @@ import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
@@ -43,6 +44,11 @@ final class ClusterStateView implements ClusterInfo {
         this.availability = availability;
         this.self = self;
         this.role = role(role);
+    }
+
+    @Override
+    public RoundTrips roundTrips() {
+        return nodeList.roundTrips();
     }
 
     /** Empty until the first heartbeat arrives. Before that, the map comes from the database and may be outdated. */
@@ -93,7 +99,29 @@ final class ClusterStateView implements ClusterInfo {
         int[] down = availability.downWorkers(maps.newest().orElse(map)).stream()
                 .filter(worker -> !canVote(worker))
                 .toArray();
-        return new PartitionHealth(map, WorkerSet.of(down));
+        return new PartitionHealth(map, WorkerSet.of(down).union(unreachableIfCutOff(map)));
+    }
+
+    /**
+     * Returns the workers of all other zones if all of them have fallen silent. This zone is then cut off, and its
+     * clients should go elsewhere without waiting for {@code DOWN_AFTER}.
+     */
+    private WorkerSet unreachableIfCutOff(ClusterMap map) {
+        String zone = self().node().zone();
+        WorkerSet others = WorkerSet.of(map.workers().stream()
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED
+                        && !worker.zone().equals(zone))
+                .mapToInt(WorkerInfo::number)
+                .toArray());
+        boolean cutOff = !zone.isEmpty() && others.stream().allMatch(this::hasFallenSilent);
+        return cutOff ? others : WorkerSet.empty();
+    }
+
+    private boolean hasFallenSilent(int worker) {
+        return nodeList.snapshot()
+                .worker(worker)
+                .filter(info -> availability.health(silenceMillis(info)) != NodeHealth.UP)
+                .isPresent();
     }
 
     /** The detector also counts a worker that is shutting down, and this worker while it has no session. Both vote. */
@@ -107,7 +135,7 @@ final class ClusterStateView implements ClusterInfo {
 
     /** Takes no lock while the partition has a quorum, because a gateway asks for every operation. */
     boolean isUnavailable(ClusterMap map, int partition) {
-        return new PartitionHealth(map, availability.recentlyDownWorkers()).isUnavailable(partition)
+        return new PartitionHealth(map, availability.recentlyFailingWorkers()).isUnavailable(partition)
                 && partitionHealth(map).isUnavailable(partition);
     }
 

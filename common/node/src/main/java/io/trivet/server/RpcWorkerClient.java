@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -35,6 +36,11 @@ final class RpcWorkerClient implements WorkerClient {
         this.directory = directory;
         this.cluster = cluster;
         this.mapTimeoutMillis = mapTimeoutMillis;
+    }
+
+    @Override
+    public RoundTrips roundTrips() {
+        return directory.roundTrips();
     }
 
     @Override

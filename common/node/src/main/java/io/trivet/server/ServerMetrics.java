@@ -1,6 +1,7 @@
 package io.trivet.server;
 
 import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.ZoneRisk;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
@@ -69,6 +70,14 @@ public final class ServerMetrics {
                 "Partitions with fewer live replicas than configured",
                 cluster,
                 view -> countPartitions(view, health -> health.underReplicated().count()));
+        metrics.gauge(
+                "partitions.zone.dependent",
+                "Partitions with a majority of their replicas in one of several zones",
+                cluster,
+                view -> countPartitions(
+                        view,
+                        health -> ZoneRisk.partitionsByZone(health.map()).values().stream()
+                                .reduce(0L, Long::sum)));
     }
 
     /** Returns NaN without a cluster map. Zero would hide an outage from the moment that the nodes restart. */
@@ -109,6 +118,11 @@ public final class ServerMetrics {
                 "Nodes with a recent heartbeat, including this node",
                 nodeList,
                 nodes -> nodes.liveNodes().size());
+        metrics.gauge(
+                "cluster.round.trip.seconds",
+                "Round trip to the most distant worker of another zone; 0 below 5 ms",
+                nodeList,
+                nodes -> nodes.roundTrips().longestMillis() / 1_000.0);
     }
 
     public static void registerEndpoint(Metrics metrics, String name, RpcMetrics counters) {

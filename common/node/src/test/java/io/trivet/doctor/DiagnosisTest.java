@@ -223,6 +223,13 @@ final class DiagnosisTest {
     }
 
     @Test
+    void aLongRoundTripBetweenZonesIsNormal() {
+        w.forEach(node -> node.zone = "region-" + node.name);
+        w.get(0).links.put("w1", Optional.of(new Link("w1", 150_000, false, 0)));
+        assertFinds();
+    }
+
+    @Test
     void findsZonesThatHoldAMajority() {
         w.forEach(node -> node.zone = "rack-" + node.name);
         assertFinds();

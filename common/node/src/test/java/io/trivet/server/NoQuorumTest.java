@@ -157,6 +157,25 @@ final class NoQuorumTest {
         assertUnavailable();
     }
 
+    @Test
+    void aZoneThatIsCutOffRefusesOperationsOnceAllOtherZonesAreSuspect() {
+        localNode.startHeartbeats(() -> MembershipSamples.controllerInOtherZone(localNode));
+        startWorkers();
+        workers.get(0).freeze(FOREVER);
+        workers.get(1).freeze(FOREVER);
+        network.advance(2_000 + HEARTBEAT_INTERVAL);
+        assertAvailable();
+
+        workers.get(2).freeze(FOREVER);
+        network.advance(2_000 + HEARTBEAT_INTERVAL);
+
+        GatewayResult result = gateway.submit(PUT).result();
+        assertEquals(
+                GatewayResult.Reason.NO_QUORUM,
+                assertInstanceOf(GatewayResult.NotApplied.class, result).reason());
+        assertReportedUnavailable(PARTITIONS);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"SLOW", "UNAVAILABLE"})
     void failedDatabasesCountAfterTheSameTime(Status failure) {

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("dda78c5092f8d839", digest("--seeds", "100"));
+        assertEquals("ebb3be1e4f8cc1ad", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("37d351fc355c06de", digest("--seeds", "30", "--watch"));
+        assertEquals("415c74bc02466b3a", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("3bfab9b01d688148", digest("--seeds", "15", "--transactions"));
+        assertEquals("21d64cd679f4834f", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -12,6 +12,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
@@ -157,7 +158,7 @@ class WorkerDatabaseIT {
         return new ClusterMap(
                 new UUID(1, 1),
                 version,
-                1,
+                ClusterPolicy.of(1),
                 2,
                 ClusterMap.NEVER_RECOVERED,
                 List.of(worker),

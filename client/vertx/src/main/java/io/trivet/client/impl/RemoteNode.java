@@ -17,6 +17,9 @@ final class RemoteNode {
     private static final long MAX_PROBE_PAUSE_MILLIS = 5_000;
     private static final int MAX_PROBE_BYTES = 64 << 10;
 
+    /** A node that has never answered faster was frozen or cold, rather than distant. */
+    private static final long MAX_ROUND_TRIP_MILLIS = 400;
+
     private final CallDispatcher client;
     private final NodeAddress address;
     private final String expectedId;
@@ -29,6 +32,7 @@ final class RemoteNode {
     private long heardAt = Long.MIN_VALUE;
     private long readyAt = ResponseTimes.now();
     private long probedAt;
+    private long fastestMillis = Long.MAX_VALUE;
     private Promise<Boolean> probe;
 
     /**
@@ -78,8 +82,18 @@ final class RemoteNode {
         return request.waitMillis > 0 ? longPolls : calls;
     }
 
-    void onResponse() {
+    void onResponse(long sentAt) {
         heardAt = ResponseTimes.now();
+        fastestMillis = Math.min(fastestMillis, heardAt - sentAt);
+    }
+
+    /** Returns how long a silence of this node is normal. A node in another region needs longer than the average. */
+    long patienceMillis() {
+        return client.times().patienceMillis() + roundTripMillis();
+    }
+
+    private long roundTripMillis() {
+        return fastestMillis > MAX_ROUND_TRIP_MILLIS ? 0 : fastestMillis;
     }
 
     /** Keeps calls away from this node until a probe finds it ready. */
@@ -94,7 +108,7 @@ final class RemoteNode {
     }
 
     boolean isSilent() {
-        return heardAt < ResponseTimes.now() - client.times().patienceMillis();
+        return heardAt < ResponseTimes.now() - patienceMillis();
     }
 
     /** Returns whether the node answers promptly, and suspects it otherwise. Concurrent callers share one probe. */
@@ -110,7 +124,7 @@ final class RemoteNode {
         probedAt = ResponseTimes.now();
         NodeExchange exchange =
                 new NodeExchange(probes, () -> new RequestOptions().setURI("/health/ready"), null, MAX_PROBE_BYTES);
-        long verdict = client.context().setTimer(client.times().patienceMillis(), id -> {
+        long verdict = client.context().setTimer(patienceMillis(), id -> {
             boolean heard = heardAt >= probedAt;
             ready &= heard;
             answered.tryComplete(heard);
@@ -121,8 +135,8 @@ final class RemoteNode {
             client.context().cancelTimer(limit);
             probe = null;
             if (response.succeeded()) {
-                client.times().recordProbe(ResponseTimes.now() - probedAt);
                 onProbed(response.result());
+                client.times().recordProbe(ResponseTimes.now() - probedAt - roundTripMillis());
             } else {
                 onConnectionFailure();
             }
@@ -132,7 +146,7 @@ final class RemoteNode {
     }
 
     private void onProbed(NodeResponse response) {
-        onResponse();
+        onResponse(probedAt);
         verified = canBe(response.headers().get("trivet-node"));
         // A load balancer may hide the health check behind a 404.
         ready = verified && response.status() < 500;

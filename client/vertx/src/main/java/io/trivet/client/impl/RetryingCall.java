@@ -94,7 +94,7 @@ final class RetryingCall<T> {
 
     private void checkAwaited(long now) {
         Attempt attempt = awaited;
-        long patience = client.times().patienceMillis();
+        long patience = attempt.node.patienceMillis();
         long age = now - attempt.startedAt;
         if (now - patience >= attempt.dueAt) {
             send();
@@ -187,7 +187,7 @@ final class RetryingCall<T> {
     }
 
     private void onResponse(Attempt attempt, NodeResponse response) {
-        attempt.node.onResponse();
+        attempt.node.onResponse(attempt.sentAt);
         if (request.key != null && response.replica() != null) {
             client.nodes().onServed(request.key, response.replica());
             if (request.kind == NodeRequest.Kind.QUICK && request.waitMillis == 0) {

@@ -6,6 +6,7 @@ import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -19,7 +20,7 @@ class WireFormatTest {
     @Test
     void batchesKeepTheirBytes() {
         assertHash(
-                "3fb0af04484c17f9",
+                "2b46df9688e6fd83",
                 Stream.generate(() -> MessageBatchCodecTest.encode(samples.batch(8)))
                         .limit(1_000));
     }
@@ -31,7 +32,7 @@ class WireFormatTest {
         ClusterMapDiff diff = new ClusterMapDiff(
                 map.clusterId(),
                 300,
-                new ClusterMapDiff.Header(301, 3, 9, 200),
+                new ClusterMapDiff.Header(301, new ClusterPolicy(3, List.of("east")), 9, 200),
                 map.workers(),
                 WorkerSet.of(1, 7),
                 List.of(
@@ -40,7 +41,7 @@ class WireFormatTest {
                 samples.config());
 
         assertHash(
-                "e6b880a2104c965a",
+                "81539e93d9c077f4",
                 Stream.of(
                         Buffer.buffer(ClusterMapCodec.encodeUpdate(map)),
                         Buffer.buffer(ClusterMapCodec.encodeUpdate(diff))));

@@ -166,11 +166,12 @@ final class BackupSession implements WriteObservers.Observer {
         release();
         Hold begun = new Hold(Promise.promise(), Promise.promise());
         hold = Optional.of(begun);
-        scheduler.schedule(Math.min(millis, BackupSettings.MAX_HOLD_MILLIS), () -> {
-            if (hold.filter(current -> current == begun).isPresent()) {
-                release();
-            }
-        });
+        scheduler.schedule(
+                BackupSettings.limitedHoldMillis(millis, leader.env().client().roundTrips()), () -> {
+                    if (hold.filter(current -> current == begun).isPresent()) {
+                        release();
+                    }
+                });
         return running.isEmpty() ? Future.succeededFuture() : begun.idle.future();
     }
 

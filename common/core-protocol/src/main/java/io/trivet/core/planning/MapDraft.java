@@ -2,6 +2,7 @@ package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +76,9 @@ final class MapDraft {
         }
     }
 
-    void setReplicationFactor(int replicationFactor) {
-        if (replicationFactor != base.replicationFactor()) {
-            builder.replicationFactor(replicationFactor);
+    void setPolicy(ClusterPolicy policy) {
+        if (!policy.equals(base.policy())) {
+            builder.policy(policy);
             changed = true;
         }
     }

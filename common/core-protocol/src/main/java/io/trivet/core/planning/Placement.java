@@ -64,8 +64,15 @@ public final class Placement {
         return before.preferredLeader() == leader ? before : new PartitionPlacement(before.workers(), leader);
     }
 
-    /** A worker that may hold replicas. Workers in the same zone are assumed to fail together. */
-    public record Candidate(int number, String zone) {
+    /**
+     * A worker that may hold replicas. Workers in the same zone are assumed to fail together.
+     *
+     * @param leaderRank only the replicas with the lowest rank become a partition's preferred leader
+     */
+    public record Candidate(int number, String zone, int leaderRank) {
+        public Candidate(int number, String zone) {
+            this(number, zone, 0);
+        }
 
         public Candidate {
             if (number < 0 || number > WorkerSet.MAX_NUMBER || WorkerSet.isController(number)) {

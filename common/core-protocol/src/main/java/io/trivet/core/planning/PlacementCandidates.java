@@ -16,6 +16,7 @@ final class PlacementCandidates {
 
     private final int[] numbers;
     private final int[] zoneOf;
+    private final int[] leaderRanks;
     private final int[][] workersByZone;
 
     PlacementCandidates(Collection<Placement.Candidate> candidates) {
@@ -32,6 +33,7 @@ final class PlacementCandidates {
                 .sorted()
                 .toList();
         zoneOf = sorted.stream().mapToInt(each -> zones.indexOf(each.zone())).toArray();
+        leaderRanks = sorted.stream().mapToInt(Placement.Candidate::leaderRank).toArray();
         workersByZone = new int[zones.size()][];
         Arrays.setAll(
                 workersByZone,
@@ -53,6 +55,10 @@ final class PlacementCandidates {
     /** Returns the index for a worker number, or a negative value if that worker is not a candidate. */
     int indexOf(int number) {
         return Arrays.binarySearch(numbers, number);
+    }
+
+    int leaderRank(int worker) {
+        return leaderRanks[worker];
     }
 
     int zoneCount() {

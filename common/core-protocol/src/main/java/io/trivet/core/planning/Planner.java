@@ -1,6 +1,7 @@
 package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.PartitionHealth;
 import java.util.Optional;
@@ -21,11 +22,11 @@ public final class Planner {
 
     /** Returns the next map, or empty if nothing can be done now. */
     public Optional<ClusterMap> nextMap(ClusterMap map, ClusterHealth health) {
-        PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
+        PlannerInput input = new PlannerInput(map, health, settings.policy());
         PreferredLeaderSwitch leaders = new PreferredLeaderSwitch(input);
         ReplicaMovePlanner moves = new ReplicaMovePlanner(input, leaders);
         MapDraft draft = new MapDraft(input);
-        draft.setReplicationFactor(settings.replicationFactor());
+        draft.setPolicy(settings.policy());
         draft.setMapVoters(new MapVoterPlanner(input).nextConfig());
         moves.advanceMoves(draft);
         leaders.plan(draft);
@@ -35,7 +36,7 @@ public final class Planner {
 
     public RebalanceProgress progress(PartitionHealth partitions, ClusterHealth health) {
         ClusterMap map = partitions.map();
-        PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
+        PlannerInput input = new PlannerInput(map, health, settings.policy());
 
         int moving = 0;
         int waiting = 0;
@@ -54,15 +55,18 @@ public final class Planner {
     /**
      * The planner's settings.
      *
-     * @param replicationFactor the number of replicas that each partition should have
      * @param maxConcurrentMoves the number of partitions that may change their replicas at the same time
      */
-    public record Settings(int replicationFactor, int maxConcurrentMoves) {
+    public record Settings(ClusterPolicy policy, int maxConcurrentMoves) {
         public Settings {
-            if (replicationFactor < 1 || maxConcurrentMoves < 1) {
-                throw new IllegalArgumentException("planner settings must be positive: " + replicationFactor
-                        + " replicas, " + maxConcurrentMoves + " moves");
+            if (maxConcurrentMoves < 1) {
+                throw new IllegalArgumentException("the number of moves must be positive: " + maxConcurrentMoves);
             }
+        }
+
+        /** Any zone may lead. */
+        public Settings(int replicationFactor, int maxConcurrentMoves) {
+            this(ClusterPolicy.of(replicationFactor), maxConcurrentMoves);
         }
     }
 }

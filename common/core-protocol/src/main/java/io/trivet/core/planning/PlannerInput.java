@@ -1,6 +1,7 @@
 package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.PartitionPlacement;
 import io.trivet.core.topology.WorkerInfo;
@@ -15,7 +16,7 @@ final class PlannerInput {
 
     private final ClusterMap map;
     private final ClusterHealth health;
-    private final int replicationFactor;
+    private final ClusterPolicy policy;
     private final BitSet up = new BitSet();
     private final BitSet down = new BitSet();
     private final BitSet lost = new BitSet();
@@ -24,10 +25,10 @@ final class PlannerInput {
     private final String[] zones;
     private final List<PartitionPlacement> targets;
 
-    PlannerInput(ClusterMap map, ClusterHealth health, int replicationFactor) {
+    PlannerInput(ClusterMap map, ClusterHealth health, ClusterPolicy policy) {
         this.map = map;
         this.health = health;
-        this.replicationFactor = replicationFactor;
+        this.policy = policy;
         health.lost().stream().forEach(lost::set);
         health.up().minus(health.lost()).stream().forEach(up::set);
         health.down().union(health.lost()).stream().forEach(down::set);
@@ -39,7 +40,7 @@ final class PlannerInput {
         }
         List<PartitionPlacement> expected =
                 map.partitions().stream().map(this::expectedPlacement).toList();
-        targets = Placement.rebalance(expected, candidates(), replicationFactor);
+        targets = Placement.rebalance(expected, candidates(), replicationFactor());
     }
 
     /** Returns the placement after the current replica change, without joining replicas that cannot be filled. */
@@ -68,7 +69,7 @@ final class PlannerInput {
     boolean isWaitingToMove(int partition, PartitionConfig config) {
         WorkerSet voters = config.voters();
         return !config.isJoint()
-                && (voters.size() > replicationFactor
+                && (voters.size() > replicationFactor()
                         || !voters.containsAll(target(partition).workers())
                         || !voters.stream().allMatch(this::isActive));
     }
@@ -78,7 +79,11 @@ final class PlannerInput {
     }
 
     int replicationFactor() {
-        return replicationFactor;
+        return policy.replicationFactor();
+    }
+
+    int leaderRank(int worker) {
+        return policy.leaderRank(zones[worker]);
     }
 
     boolean isUp(int worker) {
@@ -122,7 +127,7 @@ final class PlannerInput {
 
     private List<Placement.Candidate> candidates() {
         return eligibleWorkers()
-                .mapToObj(worker -> new Placement.Candidate(worker, zones[worker]))
+                .mapToObj(worker -> new Placement.Candidate(worker, zones[worker], leaderRank(worker)))
                 .toList();
     }
 
@@ -175,7 +180,7 @@ final class PlannerInput {
      */
     boolean leavesEnoughReplicas(PartitionConfig config, int staying) {
         WorkerSet leaving = config.voters().minus(config.nextVoters());
-        return staying >= replicationFactor || !config.joiningReplicas().isEmpty() || countNotDown(leaving) == 0;
+        return staying >= replicationFactor() || !config.joiningReplicas().isEmpty() || countNotDown(leaving) == 0;
     }
 
     boolean cannotJoin(int worker) {

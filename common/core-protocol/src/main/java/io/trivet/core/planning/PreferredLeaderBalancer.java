@@ -3,10 +3,13 @@ package io.trivet.core.planning;
 import io.trivet.core.topology.PartitionPlacement;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Chooses the preferred leaders of a target placement, so that all workers lead about equally many partitions.
+ * With {@code LEADER_ZONES}, only a partition's replicas in the best zone may lead, and each zone is balanced apart.
  *
  * <p>Current preferred leaders stay where possible. A busy worker may share no partition with an idle worker, so
  * leadership can also move along a chain of workers.
@@ -28,7 +31,7 @@ final class PreferredLeaderBalancer {
         Arrays.fill(leaderOf, NONE);
         for (int partition = 0; partition < leaderOf.length; partition++) {
             int worker = candidates.indexOf(previous.get(partition).preferredLeader());
-            if (worker >= 0 && draft.holds(worker, partition)) {
+            if (worker >= 0 && draft.holds(worker, partition) && isSameRank(worker, leastBusy(partition))) {
                 assign(partition, worker);
             }
         }
@@ -41,42 +44,54 @@ final class PreferredLeaderBalancer {
                 assign(partition, leastBusy(partition));
             }
         }
-        int fewest = leaderOf.length / candidates.size();
-        int most = (leaderOf.length + candidates.size() - 1) / candidates.size();
-        evenOut(most);
-        evenOut(fewest);
+        candidates.workers().map(candidates::leaderRank).distinct().forEach(rank -> {
+            IntSummaryStatistics counts =
+                    withRank(rank).map(worker -> leaderCount[worker]).summaryStatistics();
+            evenOut(rank, (int) Math.ceil(counts.getAverage()));
+            evenOut(rank, (int) Math.floor(counts.getAverage()));
+        });
         return leaderOf;
     }
 
+    private IntStream withRank(int rank) {
+        return candidates.workers().filter(worker -> candidates.leaderRank(worker) == rank);
+    }
+
+    private boolean isSameRank(int worker, int other) {
+        return candidates.leaderRank(worker) == candidates.leaderRank(other);
+    }
+
     /** Moves leadership from workers with more than {@code limit} partitions to workers with fewer. */
-    private void evenOut(int limit) {
+    private void evenOut(int rank, int limit) {
         for (int partition = 0; partition < leaderOf.length; partition++) {
             int other = leastBusy(partition);
-            if (leaderCount[leaderOf[partition]] > limit && leaderCount[other] < limit) {
+            if (candidates.leaderRank(other) == rank
+                    && leaderCount[leaderOf[partition]] > limit
+                    && leaderCount[other] < limit) {
                 assign(partition, other);
             }
         }
         boolean found = true;
         while (found) {
-            found = handOverAlongChain(limit);
+            found = handOverAlongChain(rank, limit);
         }
     }
 
     /** Applies the shortest chain of handovers, found by breadth-first search. Returns false if none exists. */
-    private boolean handOverAlongChain(int limit) {
+    private boolean handOverAlongChain(int rank, int limit) {
         int[][] leads = partitionsByLeader();
         int[] received = new int[candidates.size()];
         Arrays.fill(received, NONE);
         boolean[] seen = new boolean[candidates.size()];
         ArrayDeque<Integer> queue = new ArrayDeque<>();
-        candidates.workers().filter(worker -> leaderCount[worker] > limit).forEach(worker -> {
+        withRank(rank).filter(worker -> leaderCount[worker] > limit).forEach(worker -> {
             seen[worker] = true;
             queue.add(worker);
         });
         while (!queue.isEmpty()) {
             for (int partition : leads[queue.remove()]) {
                 for (int worker : draft.workersOf(partition)) {
-                    if (!seen[worker]) {
+                    if (!seen[worker] && candidates.leaderRank(worker) == rank) {
                         seen[worker] = true;
                         received[worker] = partition;
                         if (leaderCount[worker] < limit) {
@@ -113,12 +128,16 @@ final class PreferredLeaderBalancer {
         return leads;
     }
 
+    /** Chooses among the replicas with the best rank. */
     private int leastBusy(int partition) {
         int[] workers = draft.workersOf(partition);
         int least = workers[0];
         for (int worker : workers) {
             boolean winsTie = leaderCount[worker] == leaderCount[least] && worker < least;
-            least = leaderCount[worker] < leaderCount[least] || winsTie ? worker : least;
+            boolean better = isSameRank(worker, least)
+                    ? leaderCount[worker] < leaderCount[least] || winsTie
+                    : candidates.leaderRank(worker) < candidates.leaderRank(least);
+            least = better ? worker : least;
         }
         return least;
     }

@@ -60,13 +60,14 @@ final class PreferredLeaderSwitch {
 
     /**
      * The target may require a chain of handovers, and half a chain improves nothing. Unless all handovers are possible
-     * ({@code settled}), only those are made that improve the balance on their own.
+     * ({@code settled}), only those are made that improve the balance or the zone on their own.
      */
     private void evenOut(MapDraft draft, List<Integer> uneven, boolean settled) {
         for (int partition : uneven) {
             int from = draft.get(partition).preferredLeader();
             int to = input.target(partition).preferredLeader();
-            if (settled || draft.leaderCount(from) > draft.leaderCount(to) + 1) {
+            boolean betterZone = input.leaderRank(to) < input.leaderRank(from);
+            if (settled || betterZone || draft.leaderCount(from) > draft.leaderCount(to) + 1) {
                 draft.set(partition, draft.config(partition), to);
             }
         }
@@ -97,6 +98,7 @@ final class PreferredLeaderSwitch {
                         .thenComparing(worker ->
                                 config.isJoint() && !config.nextVoters().contains(worker))
                         .thenComparing(worker -> worker != wanted)
+                        .thenComparing(input::leaderRank)
                         .thenComparing(draft::leaderCount)
                         .thenComparing(Comparator.naturalOrder()))
                 .orElseThrow();

@@ -12,6 +12,7 @@ import io.trivet.core.data.TransactionStep;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.RoundTrips;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,12 @@ import java.util.function.LongSupplier;
  * Accepts client operations and starts an {@link OperationDriver} for each. It holds the state that all drivers share.
  */
 public final class Gateway {
+    /** A write may wait for the previous write of its key. */
+    private static final int ROUNDS = 2;
+
+    /** A new leader probes the old leader, collects promises, reads the key and writes it. */
+    private static final int FAILOVER_ROUNDS = 4;
+
     final int number;
     final GatewaySettings settings;
     final Scheduler scheduler;
@@ -96,6 +103,10 @@ public final class Gateway {
         return settings;
     }
 
+    public RoundTrips roundTrips() {
+        return workers.roundTrips();
+    }
+
     public long nowMillis() {
         return scheduler.nowMillis();
     }
@@ -140,8 +151,15 @@ public final class Gateway {
      */
     void recordLatency(RetrySafety.Attempt attempt) {
         if (!attempt.failover()) {
-            attemptTimeout.record(scheduler.nowMillis() - attempt.sentAt());
+            long millis = scheduler.nowMillis() - attempt.sentAt();
+            attemptTimeout.record(Math.max(0, millis - distanceMillis(attempt.worker(), false)));
         }
+    }
+
+    /** Returns the time that an attempt may spend on the network: to the worker, and from there to its replicas. */
+    long distanceMillis(int worker, boolean failover) {
+        RoundTrips roundTrips = workers.roundTrips();
+        return roundTrips.millisTo(worker) + (failover ? FAILOVER_ROUNDS : ROUNDS) * roundTrips.longestMillis();
     }
 
     /** Only new operations ask this. An operation that has started may be applied, so it waits for its outcome. */

@@ -5,8 +5,9 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.WorkerSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
@@ -85,13 +86,17 @@ final class LeaderRouter {
     }
 
     /**
-     * Returns the next voter in cyclic order, skipping suspects if possible. All gateways use the same order, so they
-     * ask the same worker to replace a failed leader.
+     * Returns the next voter in the cyclic {@link ClusterMap#leaderOrder}, skipping suspects if possible. So all
+     * gateways ask the same worker to replace a failed leader.
      */
     private int nextVoter(int partition, int worker) {
-        WorkerSet voters = assignment(partition).config().voters();
+        Comparator<Integer> order = map().leaderOrder();
+        List<Integer> voters = assignment(partition).config().voters().stream()
+                .boxed()
+                .sorted(order)
+                .toList();
         int first = 0;
-        while (first < voters.size() && voters.get(first) <= worker) {
+        while (first < voters.size() && order.compare(voters.get(first), worker) <= 0) {
             first++;
         }
         for (int i = 0; i < voters.size(); i++) {

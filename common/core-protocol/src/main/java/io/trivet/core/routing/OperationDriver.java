@@ -87,9 +87,9 @@ final class OperationDriver {
         long transferMillis = Math.min(
                 MAX_TRANSFER_MILLIS,
                 gateway.attemptTimeout.millis(false) * operation.action().largeBytes() / BYTES_PER_ATTEMPT_TIMEOUT);
-        schedule(
-                gateway.attemptTimeout.millisWithin(timeoutMillis, route.failover()) + transferMillis,
-                () -> onTimeout(attempt));
+        long workMillis = gateway.attemptTimeout.millisWithin(timeoutMillis, route.failover());
+        long distanceMillis = gateway.distanceMillis(route.worker(), route.failover());
+        schedule(workMillis + transferMillis + distanceMillis, () -> onTimeout(attempt));
         awaited = Optional.of(attempt);
         gateway.workers
                 .send(route.worker(), retrySafety.request(attempt, partition(), deadline))
@@ -241,7 +241,8 @@ final class OperationDriver {
         if (retrySafety.mayTakeNewId() || !retrySafety.awaitsResponses()) {
             retryWithNewId(attempt, newest);
         } else {
-            schedule(gateway.attemptTimeout.millis(false), () -> retryWithNewId(attempt, newest));
+            long waitMillis = gateway.attemptTimeout.millis(false) + gateway.distanceMillis(attempt.worker(), false);
+            schedule(waitMillis, () -> retryWithNewId(attempt, newest));
         }
     }
 

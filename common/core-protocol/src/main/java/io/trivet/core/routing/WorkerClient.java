@@ -3,6 +3,7 @@ package io.trivet.core.routing;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.RoundTrips;
 import io.vertx.core.Future;
 
 /** Sends a gateway's requests to the workers. */
@@ -21,6 +22,10 @@ public interface WorkerClient {
     /** Whether too many of the partition's replicas are known to be down. If there is any doubt, returns false. */
     default boolean isUnavailable(ClusterMap map, int partition) {
         return false;
+    }
+
+    default RoundTrips roundTrips() {
+        return RoundTrips.NONE;
     }
 
     /** Fetches the newest cluster map that is available to this node. */

@@ -1,11 +1,13 @@
 package io.trivet.core.topology;
 
 import io.trivet.core.data.KeyHash;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +16,6 @@ import java.util.stream.Stream;
  * <p>The map itself is replicated by consensus, and nodes use a version only after it was chosen. To change the map,
  * start with {@link #nextVersion()}.
  *
- * @param replicationFactor the number of replicas that each partition should have
  * @param nextWorkerNumber the number for the next new worker. Numbers are never reused, because ballots contain them.
  * @param recoveredInVersion the version of the last recovery from quorum loss, or {@link #NEVER_RECOVERED}. It is never
  *     cleared, so that a missing write can be explained years later.
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 public record ClusterMap(
         UUID clusterId,
         long version,
-        int replicationFactor,
+        ClusterPolicy policy,
         int nextWorkerNumber,
         long recoveredInVersion,
         List<WorkerInfo> workers,
@@ -43,7 +44,6 @@ public record ClusterMap(
         workers = List.copyOf(workers);
         partitions = List.copyOf(partitions);
         require(version > 0, "the version must be positive");
-        require(replicationFactor > 0, "the replication factor must be positive");
         require(
                 nextWorkerNumber >= 0 && nextWorkerNumber <= WorkerSet.CONTROLLER_BIT,
                 "the next worker number is out of range");
@@ -65,7 +65,38 @@ public record ClusterMap(
         int nextWorkerNumber =
                 workers.stream().mapToInt(WorkerInfo::number).max().orElse(-1) + 1;
         return new ClusterMap(
-                clusterId, 1, replicationFactor, nextWorkerNumber, NEVER_RECOVERED, workers, partitions, mapVoters);
+                clusterId,
+                1,
+                ClusterPolicy.of(replicationFactor),
+                nextWorkerNumber,
+                NEVER_RECOVERED,
+                workers,
+                partitions,
+                mapVoters);
+    }
+
+    public int replicationFactor() {
+        return policy.replicationFactor();
+    }
+
+    /** See {@link ClusterPolicy#leaderRank}. */
+    public int leaderRank(int worker) {
+        return policy.leaderZones().isEmpty()
+                ? 0
+                : policy.leaderRank(worker(worker).map(WorkerInfo::zone).orElse(""));
+    }
+
+    /** Orders workers by their zone's rank, and then by number. All nodes use this order to choose a leader. */
+    public Comparator<Integer> leaderOrder() {
+        return Comparator.<Integer>comparingInt(this::leaderRank).thenComparing(Comparator.naturalOrder());
+    }
+
+    /** Returns the preferred leader, and then the other voters in the {@link #leaderOrder}. */
+    public IntStream leaderCandidates(int partition) {
+        Stream<Integer> voters = config(partition).voters().stream().boxed().sorted(leaderOrder());
+        return Stream.concat(Stream.of(assignment(partition).preferredLeader()), voters)
+                .distinct()
+                .mapToInt(Integer::intValue);
     }
 
     /** Whether an operator ever forced a recovery, which may have lost acknowledged writes. */

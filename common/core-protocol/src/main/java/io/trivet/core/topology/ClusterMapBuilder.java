@@ -16,7 +16,7 @@ public final class ClusterMapBuilder {
     private final TreeMap<Integer, WorkerInfo> workers = new TreeMap<>();
     private final List<ClusterMap.Assignment> partitions;
     private PartitionConfig mapVoters;
-    private int replicationFactor;
+    private ClusterPolicy policy;
     private int nextWorkerNumber;
     private long recoveredInVersion;
 
@@ -25,7 +25,7 @@ public final class ClusterMapBuilder {
         base.workers().forEach(worker -> workers.put(worker.number(), worker));
         this.partitions = new ArrayList<>(base.partitions());
         this.mapVoters = base.mapVoters();
-        this.replicationFactor = base.replicationFactor();
+        this.policy = base.policy();
         this.nextWorkerNumber = base.nextWorkerNumber();
         this.recoveredInVersion = base.recoveredInVersion();
     }
@@ -59,8 +59,8 @@ public final class ClusterMapBuilder {
         return this;
     }
 
-    public ClusterMapBuilder replicationFactor(int replicas) {
-        replicationFactor = replicas;
+    public ClusterMapBuilder policy(ClusterPolicy changed) {
+        policy = changed;
         return this;
     }
 
@@ -74,7 +74,7 @@ public final class ClusterMapBuilder {
         return new ClusterMap(
                 base.clusterId(),
                 base.version() + 1,
-                replicationFactor,
+                policy,
                 nextWorkerNumber,
                 recoveredInVersion,
                 List.copyOf(workers.values()),

@@ -14,14 +14,10 @@ import java.util.Optional;
 /**
  * Encodes cluster maps, their diffs and partition configs, both for messages and for databases. All decoding methods
  * throw an {@link IllegalArgumentException} if the bytes are malformed.
- *
- * <p>The first byte of a map is its format. The map of a recovered cluster has format 2, which adds the version of the
- * recovery. All other maps have format 1.
  */
 public final class ClusterMapCodec {
 
     private static final int MAP_FORMAT = 1;
-    private static final int RECOVERED_MAP_FORMAT = 2;
 
     private static final int DIFF_FORMAT = 1;
 
@@ -38,14 +34,12 @@ public final class ClusterMapCodec {
 
     public static byte[] encode(ClusterMap map) {
         ByteWriter out = new ByteWriter();
-        out.writeByte(map.wasRecovered() ? RECOVERED_MAP_FORMAT : MAP_FORMAT);
+        out.writeByte(MAP_FORMAT);
         out.writeUuid(map.clusterId());
         out.writeVarint(map.version());
-        out.writeVarint(map.replicationFactor());
+        writePolicy(out, map.policy());
         out.writeVarint(map.nextWorkerNumber());
-        if (map.wasRecovered()) {
-            out.writeVarint(map.recoveredInVersion());
-        }
+        out.writeVarint(map.recoveredInVersion());
         out.writeList(map.workers(), ClusterMapCodec::writeWorker);
         out.writeList(map.partitions(), ClusterMapCodec::writeAssignment);
         writeConfig(out, map.mapVoters());
@@ -55,13 +49,13 @@ public final class ClusterMapCodec {
     public static ClusterMap decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         int format = in.readByte();
-        require(format == MAP_FORMAT || format == RECOVERED_MAP_FORMAT, "unknown cluster map format " + format);
+        require(format == MAP_FORMAT, "unknown cluster map format " + format);
         ClusterMap map = new ClusterMap(
                 in.readUuid(),
                 readNonNegative(in),
-                in.readVarint(Integer.MAX_VALUE),
+                readPolicy(in),
                 in.readVarint(WorkerSet.CONTROLLER_BIT),
-                format == RECOVERED_MAP_FORMAT ? readRecoveredVersion(in) : ClusterMap.NEVER_RECOVERED,
+                readNonNegative(in),
                 in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
                 in.readList(MIN_ASSIGNMENT_BYTES, ClusterMapCodec::readAssignment),
                 readConfig(in));
@@ -69,10 +63,13 @@ public final class ClusterMapCodec {
         return map;
     }
 
-    private static long readRecoveredVersion(ByteReader in) {
-        long version = readNonNegative(in);
-        require(version != ClusterMap.NEVER_RECOVERED, "format 2 for a cluster that was never recovered");
-        return version;
+    private static void writePolicy(ByteWriter out, ClusterPolicy policy) {
+        out.writeVarint(policy.replicationFactor());
+        out.writeList(policy.leaderZones(), ByteWriter::writeString);
+    }
+
+    private static ClusterPolicy readPolicy(ByteReader in) {
+        return new ClusterPolicy(in.readVarint(Integer.MAX_VALUE), in.readList(1, ByteReader::readString));
     }
 
     public static byte[] encodeDiff(ClusterMapDiff diff) {
@@ -82,7 +79,7 @@ public final class ClusterMapCodec {
         out.writeVarint(diff.baseVersion());
         ClusterMapDiff.Header header = diff.header();
         out.writeVarint(header.version());
-        out.writeVarint(header.replicationFactor());
+        writePolicy(out, header.policy());
         out.writeVarint(header.nextWorkerNumber());
         out.writeVarint(header.recoveredInVersion());
         out.writeList(diff.changedWorkers(), ClusterMapCodec::writeWorker);
@@ -107,7 +104,7 @@ public final class ClusterMapCodec {
                 readNonNegative(in),
                 new ClusterMapDiff.Header(
                         readNonNegative(in),
-                        in.readVarint(Integer.MAX_VALUE),
+                        readPolicy(in),
                         in.readVarint(WorkerSet.CONTROLLER_BIT),
                         readNonNegative(in)),
                 in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),

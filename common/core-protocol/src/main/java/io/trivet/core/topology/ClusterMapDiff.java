@@ -27,8 +27,8 @@ public record ClusterMapDiff(
         List<ChangedPartition> changedPartitions,
         PartitionConfig mapVoters) {
 
-    /** The numeric fields of the newer {@link ClusterMap}. */
-    public record Header(long version, int replicationFactor, int nextWorkerNumber, long recoveredInVersion) {}
+    /** The small fields of the newer {@link ClusterMap}. */
+    public record Header(long version, ClusterPolicy policy, int nextWorkerNumber, long recoveredInVersion) {}
 
     public record ChangedPartition(int partition, ClusterMap.Assignment assignment) {}
 
@@ -50,11 +50,7 @@ public record ClusterMapDiff(
         return new ClusterMapDiff(
                 newer.clusterId(),
                 older.version(),
-                new Header(
-                        newer.version(),
-                        newer.replicationFactor(),
-                        newer.nextWorkerNumber(),
-                        newer.recoveredInVersion()),
+                new Header(newer.version(), newer.policy(), newer.nextWorkerNumber(), newer.recoveredInVersion()),
                 changedWorkers(older, newer),
                 numbers(older).minus(numbers(newer)),
                 changedPartitions(older, newer),
@@ -80,7 +76,7 @@ public record ClusterMapDiff(
         return Optional.of(new ClusterMap(
                 clusterId,
                 header.version(),
-                header.replicationFactor(),
+                header.policy(),
                 header.nextWorkerNumber(),
                 header.recoveredInVersion(),
                 workersAfter(map),

@@ -13,6 +13,9 @@ public final class TransactionDriver {
     /** The patience starts at the gateway's longest attempt timeout, and doubles up to this multiple of it. */
     private static final int MAX_PATIENCE_FACTOR = 16;
 
+    /** Between the anchor's intent and the commit lie two steps. Each goes to a leader, and on to its replicas. */
+    private static final int ROUND_TRIPS = 4;
+
     private final Gateway gateway;
     private final TransactionPlan plan;
     private final StepSender steps;
@@ -26,7 +29,8 @@ public final class TransactionDriver {
         this.gateway = gateway;
         this.plan = new TransactionPlan(request);
         this.steps = new StepSender(gateway, request);
-        this.firstPatienceMillis = (int) gateway.settings().attempts().maxMillis();
+        long distanceMillis = ROUND_TRIPS * gateway.roundTrips().longestMillis();
+        this.firstPatienceMillis = (int) (gateway.settings().attempts().maxMillis() + distanceMillis);
         this.patienceMillis = firstPatienceMillis;
     }
 

@@ -93,13 +93,15 @@ final class MapTransitionChecker {
         }
         return partition < 0
                 ? !active(to.voters().minus(to.nextVoters()))
-                : live(to.nextVoters()) >= Math.min(live(to.voters()), settings.replicationFactor());
+                : live(to.nextVoters())
+                        >= Math.min(live(to.voters()), settings.policy().replicationFactor());
     }
 
     /** Whether a formerly surplus replica is needed because others have failed. */
     private boolean leavesTooFew(PartitionConfig change) {
         return change.joiningReplicas().isEmpty()
-                && change.nextVoters().minus(health.down()).size() < settings.replicationFactor();
+                && change.nextVoters().minus(health.down()).size()
+                        < settings.policy().replicationFactor();
     }
 
     private void checkPreferredLeader(ClusterMap.Assignment from, ClusterMap.Assignment to) {
@@ -130,7 +132,7 @@ final class MapTransitionChecker {
 
     /** Counts the replica changes that have a quorum. */
     private long movingWithQuorum(ClusterMap map) {
-        PlannerInput input = new PlannerInput(map, health, settings.replicationFactor());
+        PlannerInput input = new PlannerInput(map, health, settings.policy());
         return map.partitions().stream()
                 .map(ClusterMap.Assignment::config)
                 .filter(config -> config.isJoint() && input.isAvailable(config))

@@ -3,8 +3,10 @@ package io.trivet.core.planning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -75,7 +77,7 @@ class PlannerPreferredLeadersTest {
     void aChainIsFollowedToItsEndOrNotAtAll() {
         ClusterMap map = PlannerFixtures.map(7, "0:ABC", "0:AB", "0:AG", "0:BC", "0:CD", "0:DE", "0:EF", "0:FG")
                 .nextVersion()
-                .replicationFactor(2)
+                .policy(ClusterPolicy.of(2))
                 .partition(4, PlannerFixtures.config("0:DE"), 4)
                 .partition(5, PlannerFixtures.config("0:EF"), 5)
                 .partition(6, PlannerFixtures.config("0:FG"), 6)
@@ -107,6 +109,25 @@ class PlannerPreferredLeadersTest {
 
         assertEquals(0, led(without, 1));
         assertEquals(8, led(again, 1));
+    }
+
+    @Test
+    void theFirstLeaderZoneLeadsEverythingEvenlyUntilItIsLost() {
+        ClusterMap map = PlannerFixtures.placed(6, 3, 32, 3);
+        Planner zoned = new Planner(new Planner.Settings(new ClusterPolicy(3, List.of("z1", "z2")), 8));
+
+        ClusterMap inFirst = PlannerFixtures.settled(zoned, map, PlannerFixtures.allUp(map));
+        ClusterMap inSecond = PlannerFixtures.settled(zoned, inFirst, PlannerFixtures.lost(map, "BE"));
+        ClusterMap anywhere = PlannerFixtures.settled(planner, inFirst, PlannerFixtures.allUp(map));
+
+        assertEquals(List.of(16L, 16L), List.of(led(inFirst, 1), led(inFirst, 4)));
+        assertEquals(List.of(16L, 16L), List.of(led(inSecond, 2), led(inSecond, 5)));
+        assertEquals(
+                5,
+                IntStream.range(0, 6)
+                        .mapToLong(worker -> led(anywhere, worker))
+                        .min()
+                        .orElseThrow());
     }
 
     private static long led(ClusterMap map, int worker) {

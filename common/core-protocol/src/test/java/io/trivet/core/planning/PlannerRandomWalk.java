@@ -85,7 +85,7 @@ final class PlannerRandomWalk {
     }
 
     private boolean hasQuorums() {
-        PlannerInput input = new PlannerInput(map, health(), settings.replicationFactor());
+        PlannerInput input = new PlannerInput(map, health(), settings.policy());
         return input.isAvailable(map.mapVoters())
                 && map.partitions().stream().allMatch(each -> input.isAvailable(each.config()));
     }

@@ -17,6 +17,7 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
@@ -44,6 +45,7 @@ final class GatewayFixture implements WorkerClient {
     final GatewayTestScheduler scheduler = new GatewayTestScheduler();
     final List<Send> sends = new ArrayList<>();
     final List<Promise<ClusterMap>> mapFetches = new ArrayList<>();
+    RoundTrips roundTrips = RoundTrips.NONE;
     final Gateway gateway;
 
     GatewayFixture() {
@@ -57,7 +59,7 @@ final class GatewayFixture implements WorkerClient {
 
     static ClusterMap map(int preferredLeader, PartitionConfig config) {
         List<WorkerInfo> workers = IntStream.range(0, 4)
-                .mapToObj(i -> new WorkerInfo(i, new UUID(1, i), "w" + i, 1, 1, WorkerInfo.State.ACTIVE, "", ""))
+                .mapToObj(i -> new WorkerInfo(i, new UUID(1, i), "w" + i, 1, 1, WorkerInfo.State.ACTIVE, "", "z" + i))
                 .toList();
         return ClusterMap.initial(
                 new UUID(0, 0), 3, workers, List.of(new ClusterMap.Assignment(config, preferredLeader)), config);
@@ -73,6 +75,11 @@ final class GatewayFixture implements WorkerClient {
     public Future<ClusterMap> fetchNewestMap() {
         mapFetches.add(Promise.promise());
         return mapFetches.get(mapFetches.size() - 1).future();
+    }
+
+    @Override
+    public RoundTrips roundTrips() {
+        return roundTrips;
     }
 
     Send last() {

@@ -12,10 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LeaderRoutingTest {
@@ -182,5 +185,28 @@ class LeaderRoutingTest {
     private static ClusterMap newer(int preferredLeader) {
         PartitionConfig config = GatewayFixture.MAP.assignment(0).config();
         return GatewayFixture.MAP.withPartition(0, config, preferredLeader);
+    }
+
+    @Test
+    void aFailoverFollowsTheLeaderZones() {
+        ClusterPolicy zones = new ClusterPolicy(3, List.of("z0", "z2"));
+        fixture.gateway.updateMap(GatewayFixture.MAP.nextVersion().policy(zones).build());
+        fixture.gateway.submit(GatewayFixture.PUT);
+
+        fixture.advance(GatewayFixture.ATTEMPT_TIMEOUT);
+        fixture.last().assertIs(2, true, true);
+        fixture.advance(GatewayFixture.FAILOVER_TIMEOUT);
+        fixture.last().assertIs(1, true, true);
+    }
+
+    @Test
+    void aDistantLeaderGetsTimeForItsRoundTrips() {
+        fixture.roundTrips = new RoundTrips(Map.of(0, 140L, 1, 150L));
+        fixture.gateway.submit(GatewayFixture.PUT);
+
+        fixture.advance(GatewayFixture.ATTEMPT_TIMEOUT + 140 + 2 * 150 - 1);
+        fixture.assertSends(1);
+        fixture.advance(1);
+        fixture.assertSends(2);
     }
 }

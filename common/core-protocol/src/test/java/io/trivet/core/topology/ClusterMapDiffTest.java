@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -119,7 +120,9 @@ class ClusterMapDiffTest {
             case 0 -> change.worker(SampleClusterMaps.worker(map.nextWorkerNumber()));
             case 1 ->
                 change.worker(map.workers().get(random.nextInt(4)).withLineage(random.nextInt(99), random.nextInt(99)));
-            case 2 -> change.mapVoters(map.mapVoters().withNextEpoch()).replicationFactor(1 + random.nextInt(5));
+            case 2 ->
+                change.mapVoters(map.mapVoters().withNextEpoch())
+                        .policy(new ClusterPolicy(1 + random.nextInt(5), List.of("east")));
             case 3 -> change.markRecovered();
             default -> change.forgetWorker(4 + random.nextInt(20));
         }

@@ -47,7 +47,7 @@ final class SampleClusterMaps {
         return new ClusterMap(
                 new UUID(random.nextLong(), random.nextLong()),
                 version,
-                1 + random.nextInt(5),
+                new ClusterPolicy(1 + random.nextInt(5), List.of("east", "west").subList(0, random.nextInt(3))),
                 workers * step + random.nextInt(10),
                 random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version),
                 known,

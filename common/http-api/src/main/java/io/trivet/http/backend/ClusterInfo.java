@@ -3,6 +3,7 @@ package io.trivet.http.backend;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.RoundTrips;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,7 +18,10 @@ public interface ClusterInfo {
     /** Returns all known nodes, including this node and workers in the map that have not sent a heartbeat. */
     List<NodeStatus> nodes();
 
-    /** A worker counts as down once it has been silent or without its database for {@code DOWN_AFTER}. */
+    /**
+     * A worker counts as down once it has been silent or without its database for {@code DOWN_AFTER}. In a zone that
+     * is cut off, the workers of all other zones count as down after {@code SUSPECT_AFTER}.
+     */
     PartitionHealth partitionHealth(ClusterMap map);
 
     /** Takes the numbers of under-replicated and unavailable partitions from {@code partitions}. */
@@ -32,4 +36,8 @@ public interface ClusterInfo {
 
     /** Returns the worker that reports itself as the partition's leader. */
     OptionalInt leader(int partition);
+
+    default RoundTrips roundTrips() {
+        return RoundTrips.NONE;
+    }
 }

@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -45,9 +46,11 @@ public final class BatchEndpoint implements Endpoint {
 
     private final KeyValueService service;
     private final JsonParserThread parser;
+    private final ClusterInfo cluster;
     private final BatchWindow window = new BatchWindow();
 
-    public BatchEndpoint(KeyValueService service, JsonParserThread parser) {
+    public BatchEndpoint(KeyValueService service, JsonParserThread parser, ClusterInfo cluster) {
+        this.cluster = cluster;
         this.parser = parser;
         this.service = service;
     }
@@ -64,7 +67,10 @@ public final class BatchEndpoint implements Endpoint {
         });
         int maxValueBytes = service.settings().sizes().value();
         BatchPacer pacer = new BatchPacer(
-                service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), window);
+                service.timeoutMillis(request),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                window,
+                cluster.roundTrips());
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
         RequestMemory.Ticket ticket = request.ticket();
         Caller caller = request.caller();

@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.http.server.DeadlineMargin;
 import java.util.function.LongSupplier;
 
@@ -17,6 +18,7 @@ final class BatchPacer {
     private static final int SLOW_TIMEOUT_DIVISOR = 5;
 
     private final long timeoutMillis;
+    private final long fastMillis;
     private final long deadline;
     private final LongSupplier clock;
     private final BatchWindow window;
@@ -27,7 +29,9 @@ final class BatchPacer {
     /**
      * @param clock a monotonic clock in milliseconds
      */
-    BatchPacer(long timeoutMillis, LongSupplier clock, BatchWindow window) {
+    BatchPacer(long timeoutMillis, LongSupplier clock, BatchWindow window, RoundTrips roundTrips) {
+        // An operation goes to its leader, and on to the replicas. That distance is not load.
+        this.fastMillis = BatchWindow.FAST_MILLIS + 2 * roundTrips.longestMillis();
         this.window = window;
         this.timeoutMillis = timeoutMillis;
         this.clock = clock;
@@ -35,7 +39,7 @@ final class BatchPacer {
     }
 
     int parallelism() {
-        boolean hasTime = millisLeft() > SLOW_TIMEOUT_DIVISOR * Math.max(slowestMillis, BatchWindow.FAST_MILLIS);
+        boolean hasTime = millisLeft() > SLOW_TIMEOUT_DIVISOR * Math.max(slowestMillis, fastMillis);
         return hasTime ? Math.max(parallelism, window.operationsPerBatch()) : parallelism;
     }
 
@@ -49,7 +53,7 @@ final class BatchPacer {
     }
 
     void record(long tookMillis, boolean served) {
-        window.record(served && tookMillis <= BatchWindow.FAST_MILLIS);
+        window.record(served && tookMillis <= fastMillis);
         slowestMillis = Math.max(slowestMillis - slowestMillis / MAX_PARALLELISM, tookMillis);
         parallelism = tookMillis > timeoutMillis / SLOW_TIMEOUT_DIVISOR
                 ? Math.max(MIN_PARALLELISM, parallelism - 1)

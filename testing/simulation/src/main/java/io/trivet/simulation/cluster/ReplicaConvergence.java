@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Checks that, after healing, all voters converge on the same rows and removed replicas store none. Reads cannot show
@@ -54,9 +53,7 @@ final class ReplicaConvergence {
                     .noneMatch(replica -> replica.leaderBallots().containsKey(current));
             if (leaderless) {
                 // The preferred leader may be retired (seed 100167).
-                IntStream.concat(
-                                IntStream.of(map.assignment(partition).preferredLeader()),
-                                map.config(partition).voters().stream())
+                map.leaderCandidates(partition)
                         .mapToObj(cluster::worker)
                         .filter(node -> !node.isRetired())
                         .findFirst()

@@ -42,7 +42,7 @@ final class AcceptRound {
         settlementRound = leader.settlement().onWriteStarted();
         leader.observers().onSent(queue.key(), row);
         sendToMissing(
-                leader.settings().times().resendMillis(),
+                leader.env().resendMillis(proposer.replicas()),
                 leader.nowMillis() + leader.settings().times().quorumTimeoutMillis());
         return chosen.future();
     }

@@ -335,7 +335,7 @@ public final class Leader {
         return lane;
     }
 
-    ReplicaEnvironment env() {
+    public ReplicaEnvironment env() {
         return lane.env();
     }
 

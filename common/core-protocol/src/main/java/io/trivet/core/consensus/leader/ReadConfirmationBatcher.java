@@ -5,6 +5,7 @@ import io.trivet.core.consensus.leader.ReadConfirmation.Vote;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -61,11 +62,13 @@ final class ReadConfirmationBatcher {
     }
 
     /**
-     * Picks the minimal quorum to ask first: the leader and the replicas that follow it by number. This order
-     * concentrates requests on few workers. Slow replicas are skipped for a while.
+     * Picks the minimal quorum to ask first: the leader and the nearest replicas. Among equally near replicas, those
+     * that follow the leader by number come first, which concentrates requests on few workers. Slow replicas are
+     * skipped for a while.
      */
     static final class QuorumSelector {
         private static final long SKIP_SLOW_MILLIS = 1_000;
+        private static final int NONE = -1;
 
         private final ReplicaEnvironment env;
         private WorkerSet slow = WorkerSet.empty();
@@ -81,17 +84,37 @@ final class ReadConfirmationBatcher {
                 slow = WorkerSet.empty();
             }
             WorkerSet replicas = proposer.replicas();
+            // A slow replica nearby may still answer before a distant one.
+            if (!slow.isEmpty() && env.client().roundTrips().longestMillis() > 0) {
+                return replicas;
+            }
             int self = env.self();
             int start = 0;
             while (start < replicas.size() && replicas.get(start) < self) {
                 start++;
             }
             WorkerSet selected = WorkerSet.empty();
-            for (int i = 0; i < replicas.size() && !proposer.isQuorum(selected); i++) {
-                int worker = replicas.get((start + i) % replicas.size());
-                selected = slow.contains(worker) ? selected : selected.with(worker);
+            while (!proposer.isQuorum(selected)) {
+                int next = nearest(replicas, start, selected);
+                if (next == NONE) {
+                    return replicas;
+                }
+                selected = selected.with(next);
             }
-            return proposer.isQuorum(selected) ? selected : replicas;
+            return selected;
+        }
+
+        private int nearest(WorkerSet replicas, int start, WorkerSet selected) {
+            RoundTrips roundTrips = env.client().roundTrips();
+            int nearest = NONE;
+            for (int i = 0; i < replicas.size(); i++) {
+                int worker = replicas.get((start + i) % replicas.size());
+                boolean usable = !selected.contains(worker) && !slow.contains(worker);
+                if (usable && (nearest == NONE || roundTrips.millisTo(worker) < roundTrips.millisTo(nearest))) {
+                    nearest = worker;
+                }
+            }
+            return nearest;
         }
 
         void markSlow(WorkerSet silent) {
@@ -107,6 +130,9 @@ final class ReadConfirmationBatcher {
      * hedge delay. It resends until every vote has succeeded or failed.
      */
     static final class Round {
+        /** With distant replicas, rounds overlap. Otherwise a read would wait for two rounds. */
+        private static final long OVERLAP_AFTER_MILLIS = 3;
+
         private final ReplicaEnvironment env;
         private final QuorumSelector selector;
         private final List<Vote> votes;
@@ -133,6 +159,11 @@ final class ReadConfirmationBatcher {
             Map<Address, List<Vote>> quorums = byAddress(vote -> selector.select(vote.proposer()));
             unanswered = quorums.size();
             quorums.keySet().forEach(address -> askedFirst = askedFirst.with(address.worker));
+            long distanceMillis = env.client().roundTrips().millisToAll(askedFirst);
+            if (distanceMillis > 0) {
+                delayMillis += distanceMillis;
+                env.scheduler().schedule(OVERLAP_AFTER_MILLIS, answered::tryComplete);
+            }
             sendAll(quorums);
             return answered.future();
         }
@@ -188,7 +219,8 @@ final class ReadConfirmationBatcher {
             answered.tryComplete();
             if (!allVotesDone()) {
                 selector.markSlow(askedFirst.minus(responded));
-                delayMillis = Math.min(Math.max(2 * delayMillis, times().resendMillis()), times().maxResendMillis());
+                long resendMillis = env.withDistance(times().resendMillis());
+                delayMillis = Math.min(Math.max(2 * delayMillis, resendMillis), times().maxResendMillis());
                 sendAll(byAddress(Vote::missing));
             }
         }

@@ -54,7 +54,7 @@ final class RetryingRequest {
 
     static Future<Void> send(
             Proposer proposer, WorkerSet targets, ReplicaRequest request, long timeoutMillis, Listener listener) {
-        long delayMillis = proposer.env().settings().times().resendMillis();
+        long delayMillis = proposer.env().resendMillis(targets);
         return new RetryingRequest(proposer, targets, targets, request, timeoutMillis, listener, delayMillis).start();
     }
 

@@ -74,7 +74,7 @@ final class TombstonePurge {
     private Future<Void> readAllReplicas(boolean mayPush) {
         Map<Integer, Optional<Row>> responses = new TreeMap<>();
         ReplicaRequest read = proposer.readRequest(queue.key());
-        long timeoutMillis = leader.settings().times().probeTimeoutMillis();
+        long timeoutMillis = leader.env().probeTimeoutMillis();
         return RetryingRequest.send(proposer, proposer.replicas(), read, timeoutMillis, (worker, response) -> {
                     responses.put(worker, ((ReplicaResponse.Rows) response).first());
                     return isEnough(leader, WorkerSet.copyOf(responses.keySet()));
@@ -118,7 +118,7 @@ final class TombstonePurge {
     private Future<Void> pushTombstone(WorkerSet workers) {
         ReplicaRequest accept =
                 proposer.acceptRequest(queue.key(), chosenRow.row().orElseThrow());
-        long timeoutMillis = leader.settings().times().probeTimeoutMillis();
+        long timeoutMillis = leader.env().probeTimeoutMillis();
         return RetryingRequest.sendUntil(
                 proposer, workers, accept, timeoutMillis, answered -> answered.containsAll(workers));
     }

@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.protocol;
 
+import io.trivet.core.topology.RoundTrips;
 import io.vertx.core.Future;
 
 /** Sends requests to the replicas of a partition, including the local replica. */
@@ -23,5 +24,9 @@ public interface ReplicaClient {
     /** Whether the worker is known to be unreachable right now. */
     default boolean isUnreachable(int worker) {
         return false;
+    }
+
+    default RoundTrips roundTrips() {
+        return RoundTrips.NONE;
     }
 }

@@ -39,7 +39,17 @@ public record ReplicaEnvironment(
 
     /** Returns the timeout for a request that a healthy replica answers quickly. */
     public long probeTimeoutMillis() {
-        return Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis());
+        return withDistance(Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis()));
+    }
+
+    /** Adds the round trip to the most distant worker. */
+    public long withDistance(long millis) {
+        return millis + client.roundTrips().longestMillis();
+    }
+
+    /** Returns how long these replicas get to answer before a request is resent. */
+    public long resendMillis(WorkerSet replicas) {
+        return settings.times().resendMillis() + client.roundTrips().millisToAll(replicas);
     }
 
     /** Varies a delay by up to 25%, so that nodes that start together do not stay in lockstep. */

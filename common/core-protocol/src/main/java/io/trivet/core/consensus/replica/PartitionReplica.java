@@ -192,7 +192,8 @@ final class PartitionReplica {
             leader.ifPresent(leading -> leading.reconfigure(config));
             boolean due = leader.isEmpty() && acceptor.promise().epoch() < config.epoch();
             if (newPreferredLeader == env.self() && due) {
-                env.scheduler().schedule(env.settings().times().probeTimeoutMillis(), this::leadIfLeaderless);
+                long waitMillis = env.withDistance(env.settings().times().probeTimeoutMillis());
+                env.scheduler().schedule(waitMillis, this::leadIfLeaderless);
             }
         }
         return stored;

@@ -1,0 +1,59 @@
+package io.trivet.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.topology.RoundTrips;
+import io.trivet.transport.message.Heartbeat;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RoundTripMeterTest {
+    private final InMemoryNetwork network = new InMemoryNetwork();
+    private final InMemoryNode here = network.addNode("c1", 0);
+    private final InMemoryNode worker = network.addNode("w0", 0);
+    private long pingMillis = 80;
+
+    RoundTripMeterTest() {
+        worker.startHeartbeats(() -> MembershipSamples.worker(worker, 0, 1, 1, Map.of()));
+    }
+
+    private void start(Heartbeat own) {
+        Scheduler scheduler = here.scheduler();
+        new RoundTripMeter(here.nodeList(), scheduler, node -> scheduler.delay(pingMillis), () -> Optional.of(own))
+                .start();
+    }
+
+    private long millisAfter(int pings) {
+        network.advance(pings * RoundTripMeter.INTERVAL_MILLIS);
+        return here.nodeList().roundTrips().millisTo(0);
+    }
+
+    @Test
+    void followsALastingChangeButNotABusyMoment() {
+        start(MembershipSamples.controllerInOtherZone(here));
+        assertEquals(80, millisAfter(3));
+
+        pingMillis = 900;
+        assertEquals(80, millisAfter(RoundTripMeter.SAMPLES / 2));
+        assertEquals(RoundTrips.MAX_MILLIS, millisAfter(RoundTripMeter.SAMPLES));
+
+        pingMillis = 2;
+        assertEquals(0, millisAfter(3));
+    }
+
+    @Test
+    void leavesOutASilentWorker() {
+        start(MembershipSamples.controllerInOtherZone(here));
+        assertEquals(80, millisAfter(3));
+        worker.freeze(60_000);
+        assertEquals(0, millisAfter(4));
+    }
+
+    @Test
+    void leavesOutTheOwnZone() {
+        start(MembershipSamples.controller(here, "c1", 0));
+        assertEquals(0, millisAfter(3));
+    }
+}
