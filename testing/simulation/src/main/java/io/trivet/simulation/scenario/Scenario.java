@@ -254,8 +254,8 @@ public enum Scenario {
     }
 
     /**
-     * Leader B is cut off while the others change the replicas to A, B, D. The removed replica C drops its rows. If C
-     * also dropped its promise and config, B and C could still choose rows in the old epoch.
+     * Leader B is cut off while the others change the replicas to A, B, D. The removed replica C drops its rows, and
+     * restarts without a map. If C also dropped its promise and config, B and C could choose rows in the old epoch.
      */
     private static Optional<String> forgottenPromise() {
         ScriptedCluster cluster = new ScriptedCluster();
@@ -269,6 +269,7 @@ public enum Scenario {
         cluster.change(cluster.config().completeChange(), A, A, C, D);
         cluster.worker(A).put("k", "new");
         cluster.run(50);
+        cluster.worker(C).switchOver(cluster.worker(C).startAnother());
         cluster.drop(message -> isNew(message.from()) || isNew(message.to()));
         Future<OperationResponse> written = cluster.worker(B).put("k", "newest");
         cluster.run(200);
