@@ -11,13 +11,13 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.ReadResponse;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -90,7 +90,7 @@ final class KeyReplicasEndpoint implements Route.Endpoint {
     private static void put(JsonObject json, Row row) {
         json.put("stamp", row.stamp().toString())
                 .put("version", row.state().version())
-                .put("clock", new JsonObject(Map.copyOf(row.state().clock().counts())))
+                .put("clock", ReadResponse.clockOf(row.state()))
                 .put("written_at", row.state().writtenAt());
         if (row.state().content() instanceof KeyState.Content.Value value) {
             json.put("etag", EntityTags.format(row.state().etag()))

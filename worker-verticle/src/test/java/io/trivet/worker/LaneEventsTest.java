@@ -13,7 +13,6 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -134,10 +133,7 @@ final class LaneEventsTest {
         events.onElected(3, BALLOT, PartitionConfig.of(4, WorkerSet.of(1, 2, 3)));
         events.onVerified(3, BALLOT);
         events.onChosen(
-                3,
-                BALLOT,
-                Bytes.utf8("k"),
-                new Row(new RowStamp(BALLOT, 1), KeyState.absent(VectorClock.NONE, OperationId.NONE)));
+                3, BALLOT, Bytes.utf8("k"), new Row(new RowStamp(BALLOT, 1), KeyState.absent(0, OperationId.NONE)));
         events.onLeadershipEnded(3, BALLOT, "a test");
         assertEquals(0, changeFeed.watchedPartitions());
     }

@@ -3,11 +3,11 @@ package io.trivet.membership;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -121,7 +121,7 @@ public final class MembershipSamples {
                         1,
                         KeyState.NEVER,
                         1_700_000_000_000L,
-                        VectorClock.NONE,
+                        KeyClock.NONE,
                         RecentOperations.NONE));
     }
 }

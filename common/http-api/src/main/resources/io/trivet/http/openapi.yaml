@@ -1978,6 +1978,7 @@ components:
         - urn:trivet:problem:limit-exceeded
         - urn:trivet:problem:lock-timeout
         - urn:trivet:problem:not-a-lock
+        - urn:trivet:problem:not-at-home
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused
         - urn:trivet:problem:command-outdated

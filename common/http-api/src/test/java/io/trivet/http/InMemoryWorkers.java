@@ -18,7 +18,6 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TransactionStep;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -33,7 +32,7 @@ import java.util.function.BiConsumer;
 /** Fakes all workers with one in-memory map. Tests control how they respond. */
 final class InMemoryWorkers implements WorkerClient {
     private static final Ballot BALLOT = Ballot.of(1, 1, 0);
-    private static final KeyState NOTHING = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+    private static final KeyState NOTHING = KeyState.absent(0, OperationId.NONE);
 
     enum Behavior {
         HEALTHY,

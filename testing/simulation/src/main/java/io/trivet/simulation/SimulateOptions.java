@@ -50,6 +50,9 @@ final class SimulateOptions {
             description = "Add transactions and backups. This changes the histories and selects their mutants.")
     boolean transactions;
 
+    @Option(names = "--sites", description = "Run linked sites instead of one cluster, and select their mutants.")
+    boolean sites;
+
     @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
     private boolean quick;
 
@@ -79,22 +82,26 @@ final class SimulateOptions {
 
     /** Returns the mutants whose names contain the text of {@code --mutant}, or all of them. */
     List<Mutant> mutants() {
-        List<Mutant> candidates = transactions
-                ? Mutants.transactions()
-                : backups ? Mutants.backup() : watch ? Mutants.watch() : Mutants.protocol();
-        return candidates.stream()
+        return candidates().stream()
                 .filter(candidate -> candidate.name().contains(mutant.orElse("")))
                 .filter(candidate -> !quick || candidate.maxSeeds() <= QUICK_SEEDS)
                 .toList();
     }
 
+    private List<Mutant> candidates() {
+        if (sites || transactions) {
+            return sites ? Mutants.sites() : Mutants.transactions();
+        }
+        return backups ? Mutants.backup() : watch ? Mutants.watch() : Mutants.protocol();
+    }
+
     RunOptions runOptions() {
-        return new RunOptions(operations, watch, backups || transactions, transactions, false, false);
+        return new RunOptions(operations, watch, backups || transactions, transactions, sites, false, false);
     }
 
     String replayCommand(long seed) {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
         return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "")
-                + (transactions ? " --transactions" : "");
+                + (transactions ? " --transactions" : "") + (sites ? " --sites" : "");
     }
 }

@@ -11,17 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,12 +42,12 @@ class RowColumnsTest {
         store = database.start().connect();
     }
 
-    private static Row row(KeyState.Content content, VectorClock clock, RecentOperations recent) {
+    private static Row row(KeyState.Content content, KeyClock clock, RecentOperations recent) {
         return new Row(STAMP, new KeyState(content, STAMP, 1, KeyState.NEVER, 1_700_000_000_000L, clock, recent));
     }
 
     private static Row value(byte[] bytes, String type) {
-        return row(new KeyState.Content.Value(Bytes.of(bytes), type), VectorClock.NONE, RecentOperations.NONE);
+        return row(new KeyState.Content.Value(Bytes.of(bytes), type), KeyClock.NONE, RecentOperations.NONE);
     }
 
     private void assertRoundTrip(Row row) {
@@ -70,13 +69,12 @@ class RowColumnsTest {
 
     @Test
     void theTombstoneOfAnAbsentKey() {
-        assertRoundTrip(new Row(STAMP, KeyState.absent(VectorClock.NONE, OLDER_ID)));
+        assertRoundTrip(new Row(STAMP, KeyState.absent(0, OLDER_ID)));
     }
 
     @Test
     void aPurgeWatermark() {
-        PurgeWatermark watermark =
-                new PurgeWatermark(SOME_ID, new VectorClock(Map.of(VectorClock.LOCAL, 7L)), STAMP, 1L << 48);
+        PurgeWatermark watermark = new PurgeWatermark(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"));
         assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, watermark.toState(5)));
     }
 
@@ -117,23 +115,18 @@ class RowColumnsTest {
                 Long.MAX_VALUE,
                 Long.MAX_VALUE - 1,
                 Long.MAX_VALUE,
-                new VectorClock(Map.of(VectorClock.LOCAL, Long.MAX_VALUE)),
+                KeyClock.of(Long.MAX_VALUE),
                 RecentOperations.NONE);
         assertRoundTrip(new Row(greatest, state));
         assertEquals(1, database.sql("select * from entries").size(), "and psql can show it");
     }
 
     @Test
-    void vectorClocksWithAnySites() {
-        List<Map<String, Long>> clocks = List.of(
-                Map.of(),
-                Map.of(VectorClock.LOCAL, 0L),
-                Map.of(VectorClock.LOCAL, 1L),
-                Map.of("eu", 3L),
-                Map.of(VectorClock.LOCAL, 2L, "eu", 3L, "\"u\0s\"", Long.MAX_VALUE));
+    void clocks() {
+        List<KeyClock> clocks = List.of(KeyClock.NONE, KeyClock.of(1), new KeyClock(2, Bytes.utf8("shared")));
         for (int i = 0; i < clocks.size(); i++) {
-            Row row = row(KeyState.Content.TOMBSTONE, new VectorClock(clocks.get(i)), RecentOperations.NONE);
-            assertRoundTrip(Bytes.utf8("key-" + i), row);
+            assertRoundTrip(
+                    Bytes.utf8("key-" + i), row(KeyState.Content.TOMBSTONE, clocks.get(i), RecentOperations.NONE));
         }
     }
 
@@ -145,6 +138,6 @@ class RowColumnsTest {
             operations.add(new RecentOperations.Entry(SOME_ID, i, -i, reply));
         }
         assertRoundTrip(row(
-                KeyState.Content.TOMBSTONE, VectorClock.NONE, new RecentOperations(List.copyOf(operations), OLDER_ID)));
+                KeyState.Content.TOMBSTONE, KeyClock.NONE, new RecentOperations(List.copyOf(operations), OLDER_ID)));
     }
 }

@@ -39,6 +39,9 @@ public final class OperationCodec {
     private static final int RELEASE = 7;
     private static final int ABANDON = 8;
     private static final int STEP = 9;
+    private static final int GET_EVEN_IF_DELETED = 10;
+    private static final int CAUSAL = 11;
+    private static final int MERGE = 12;
 
     // Preconditions
     private static final int MIN_ETAG_BYTES = 9;
@@ -104,11 +107,10 @@ public final class OperationCodec {
     private static Operation readOperation(ByteReader in) {
         OperationId id = in.readOperationId();
         Bytes key = in.readBytes();
-        int type = in.readByte();
         return new Operation(
                 id,
                 key,
-                type == STEP ? StepCodec.readStep(in, key) : readSingleAction(in, type),
+                readAction(in, key),
                 readPrecondition(in),
                 in.readFixedInt(),
                 in.readFixedInt(),
@@ -117,7 +119,7 @@ public final class OperationCodec {
 
     static void writeAction(ByteWriter out, Operation.Action action) {
         if (action instanceof Operation.Action.Get get) {
-            out.writeByte(GET);
+            out.writeByte(get.evenIfDeleted() ? GET_EVEN_IF_DELETED : GET);
             out.writeVarint(get.maxBytes());
         } else if (action instanceof Operation.Action.Put put) {
             out.writeByte(PUT);
@@ -141,6 +143,13 @@ public final class OperationCodec {
         } else if (action instanceof TransactionStep step) {
             out.writeByte(STEP);
             StepCodec.writeStep(out, step);
+        } else if (action instanceof Operation.Action.Causal causal) {
+            out.writeByte(CAUSAL);
+            writeAction(out, causal.write());
+            out.writeVarint(causal.round());
+        } else if (action instanceof Operation.Action.Merge merge) {
+            out.writeByte(MERGE);
+            out.writeBytes(merge.pulled());
         } else {
             writeLockAction(out, (OnLock) action);
         }
@@ -162,6 +171,21 @@ public final class OperationCodec {
             out.writeByte(action instanceof Operation.Action.Renew ? RENEW : RELEASE);
             out.writeUuid(action.leaseId());
         }
+    }
+
+    private static Operation.Action readAction(ByteReader in, Bytes key) {
+        int type = in.readByte();
+        return switch (type) {
+            case STEP -> StepCodec.readStep(in, key);
+            case GET_EVEN_IF_DELETED -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE), true);
+            case CAUSAL -> {
+                int write = in.readByte();
+                require(write != GET, "a causal read");
+                yield new Operation.Action.Causal(readSingleAction(in, write), in.readVarint());
+            }
+            case MERGE -> new Operation.Action.Merge(in.readBytes());
+            default -> readSingleAction(in, type);
+        };
     }
 
     static Operation.Action readSingleAction(ByteReader in, int type) {

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -14,7 +15,6 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
@@ -86,7 +86,7 @@ final class RpcFixtures {
 
     static Row row(long step, Bytes value) {
         RowStamp stamp = new RowStamp(Ballot.of(1, 1, 1), step);
-        VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL);
+        KeyClock clock = KeyClock.of(1);
         KeyState.Content content = new KeyState.Content.Value(value, "text/plain");
         return new Row(
                 stamp,

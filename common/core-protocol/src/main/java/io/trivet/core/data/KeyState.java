@@ -16,7 +16,7 @@ public record KeyState(
         long version,
         long expiresAt,
         long writtenAt,
-        VectorClock clock,
+        KeyClock clock,
         RecentOperations recent,
         TransactionState transactions) {
     public static final long NEVER = Long.MAX_VALUE;
@@ -31,20 +31,20 @@ public record KeyState(
             long version,
             long expiresAt,
             long writtenAt,
-            VectorClock clock,
+            KeyClock clock,
             RecentOperations recent) {
         this(content, etag, version, expiresAt, writtenAt, clock, recent, TransactionState.NONE);
     }
 
     /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
-    public static KeyState absent(VectorClock purgedClock, OperationId newestPurgedId) {
+    public static KeyState absent(long purgedFencingNumber, OperationId newestPurgedId) {
         return new KeyState(
                 Content.TOMBSTONE,
                 RowStamp.NONE,
                 0,
                 NEVER,
                 0,
-                purgedClock,
+                KeyClock.of(purgedFencingNumber),
                 RecentOperations.droppedUpTo(newestPurgedId));
     }
 
@@ -89,14 +89,16 @@ public record KeyState(
         return OperationId.max(recent.newestId(), transactions.decisions().newestId());
     }
 
-    /** Returns the size of the value and of the intent. All other fields are small. */
+    /** Returns the size of the value, the intent and conflicting versions. All other fields are small. */
     public int variableBytes() {
-        return content.length() + (intent().isPresent() ? intent().get().variableBytes() : 0);
+        return content.length()
+                + clock.shared().length()
+                + (intent().isPresent() ? intent().get().variableBytes() : 0);
     }
 
     /** Grows with each change. Unlike the version, it survives a deletion and a purge. */
     public long fencingNumber() {
-        return clock.count(VectorClock.LOCAL);
+        return clock.fencingNumber();
     }
 
     public boolean isPresent() {

@@ -39,6 +39,8 @@ public record Operation(
                     Action.Increment,
                     Action.Touch,
                     Action.OnLock,
+                    Action.Causal,
+                    Action.Merge,
                     TransactionStep {
         /** The value never expires. */
         long NO_TTL = 0;
@@ -48,12 +50,17 @@ public record Operation(
          *
          * @param maxBytes if the value is larger, the leader returns only its size, so that the gateway can reserve
          *     memory first
+         * @param evenIfDeleted whether the leader also returns the tombstone of a shared key, which has a clock
          */
-        record Get(int maxBytes) implements Operation.Action {
+        record Get(int maxBytes, boolean evenIfDeleted) implements Operation.Action {
             public static final int ANY_SIZE = 0;
 
             public Get() {
                 this(ANY_SIZE);
+            }
+
+            public Get(int maxBytes) {
+                this(maxBytes, false);
             }
 
             public boolean accepts(int size) {
@@ -114,10 +121,26 @@ public record Operation(
          */
         record Abandon(UUID leaseId, long fencingNumber) implements OnLock {}
 
+        /**
+         * A write of a causal session.
+         *
+         * @param round the round of this site that carries everything that the session has seen (L14)
+         */
+        record Causal(Operation.Action write, long round) implements Operation.Action {}
+
+        /** Brings the row of another site. Only the package {@code core.sites} reads these bytes. */
+        record Merge(Bytes pulled) implements Operation.Action {}
+
         /** Returns the size of the value that the action carries to the leader. */
         default int valueBytes() {
             if (this instanceof TransactionStep.WriteIntent intent) {
                 return intent.write().map(Action::valueBytes).orElse(0);
+            }
+            if (this instanceof Causal causal) {
+                return causal.write.valueBytes();
+            }
+            if (this instanceof Merge merge) {
+                return merge.pulled.length();
             }
             return this instanceof Put put ? put.value.length() : 0;
         }

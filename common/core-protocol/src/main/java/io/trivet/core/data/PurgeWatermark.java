@@ -3,7 +3,7 @@ package io.trivet.core.data;
 import java.util.Optional;
 
 /**
- * The newest operation id, highest clock and highest stamp among all purged keys of a partition.
+ * The newest operation id, highest fencing number and highest stamp among all purged keys of a partition.
  *
  * <p>Purging a tombstone also removes its operation ids, so a delayed retry could be applied twice (F13). To prevent
  * that, every new row inherits the watermark (R1). The watermark is replicated as an ordinary row under the empty key,
@@ -12,18 +12,20 @@ import java.util.Optional;
  * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
  * @param fencingFloor every write gets a fencing number above it. A restore raises it. It is stored in the row's
  *     version field.
+ * @param sites what the partition knows about linked sites; stored as the row's value, and empty without a plan
  */
-public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp highestStamp, long fencingFloor) {
+public record PurgeWatermark(
+        OperationId newestId, long fencingNumber, RowStamp highestStamp, long fencingFloor, Bytes sites) {
     public static final Bytes KEY = Bytes.EMPTY;
-    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, VectorClock.NONE, RowStamp.NONE, 0);
-    private static final KeyState.Content EMPTY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
+    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY);
 
     public static PurgeWatermark of(Optional<Row> row) {
         return row.map(r -> new PurgeWatermark(
                         r.state().recent().newestDroppedId(),
-                        r.state().clock(),
+                        r.state().fencingNumber(),
                         r.state().etag(),
-                        r.state().version() - 1))
+                        r.state().version() - 1,
+                        r.state().content() instanceof KeyState.Content.Value value ? value.bytes() : Bytes.EMPTY))
                 .orElse(NONE);
     }
 
@@ -32,27 +34,32 @@ public record PurgeWatermark(OperationId newestId, VectorClock clock, RowStamp h
         KeyState state = tombstone.state();
         return new PurgeWatermark(
                 OperationId.max(newestId, state.newestId()),
-                clock.merge(state.clock()),
+                Math.max(fencingNumber, state.fencingNumber()),
                 RowStamp.max(tombstone.stamp(), highestStamp),
-                fencingFloor);
+                fencingFloor,
+                sites);
     }
 
     public PurgeWatermark withFencingFloorAtLeast(long floor) {
-        return new PurgeWatermark(newestId, clock, highestStamp, Math.max(fencingFloor, floor));
+        return new PurgeWatermark(newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites);
+    }
+
+    public PurgeWatermark withSites(Bytes other) {
+        return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, other);
     }
 
     public KeyState toState(long wallClockMillis) {
         return new KeyState(
-                EMPTY_VALUE,
+                new KeyState.Content.Value(sites, ""),
                 highestStamp,
                 fencingFloor + 1,
                 KeyState.NEVER,
                 wallClockMillis,
-                clock,
+                KeyClock.of(fencingNumber),
                 RecentOperations.droppedUpTo(newestId));
     }
 
     public KeyState absentKeyState() {
-        return KeyState.absent(clock, newestId);
+        return KeyState.absent(fencingNumber, newestId);
     }
 }

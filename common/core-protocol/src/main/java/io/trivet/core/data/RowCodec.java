@@ -1,13 +1,9 @@
 package io.trivet.core.data;
 
-import static io.trivet.core.data.ByteReader.malformed;
 import static io.trivet.core.data.ByteReader.require;
 
 import io.trivet.core.data.WriteReply.Kind;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Encodes rows for messages, the key cache and PostgreSQL.
@@ -20,10 +16,10 @@ public final class RowCodec {
 
     private static final int HAS_VALUE = 1;
     private static final int ETAG_IS_STAMP = 2;
-    private static final int LOCAL_CLOCK = 4;
-    private static final int GENERAL_CLOCK = 8;
+    private static final int HAS_FENCING_NUMBER = 4;
+    private static final int IS_SHARED = 8;
     private static final int HAS_TRANSACTIONS = 16;
-    private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | LOCAL_CLOCK | GENERAL_CLOCK;
+    private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | HAS_FENCING_NUMBER | IS_SHARED;
 
     // Recent operations
     /** The index is the code that databases store. Only append to this list. */
@@ -41,7 +37,8 @@ public final class RowCodec {
             Kind.LOCK_BUSY,
             Kind.LOCK_FULL,
             Kind.NO_SUCH_LEASE,
-            Kind.NOT_A_LOCK);
+            Kind.NOT_A_LOCK,
+            Kind.NOT_AT_HOME);
 
     static final int REPLY_KIND_COUNT = REPLY_KINDS.size();
 
@@ -79,7 +76,7 @@ public final class RowCodec {
     public static void write(ByteWriter out, Row row) {
         KeyState state = row.state();
         boolean etagIsStamp = state.etag().equals(row.stamp());
-        int clock = clockKind(state.clock());
+        int clock = clockFlags(state.clock());
         boolean hasTransactions = !state.transactions().isEmpty();
         out.writeByte((state.isPresent() ? HAS_VALUE : 0)
                 | (etagIsStamp ? ETAG_IS_STAMP : 0)
@@ -118,7 +115,7 @@ public final class RowCodec {
         long version = in.readVarint();
         long expiresAt = in.readExpiry();
         long writtenAt = in.readVarint();
-        VectorClock clock = readClock(in, flags & (LOCAL_CLOCK | GENERAL_CLOCK));
+        KeyClock clock = readClock(in, flags & (HAS_FENCING_NUMBER | IS_SHARED));
         RecentOperations recent = readRecent(in);
         TransactionState transactions = (flags & HAS_TRANSACTIONS) != 0 ? readTransactions(in) : TransactionState.NONE;
         KeyState.Content content = (flags & HAS_VALUE) != 0 ? readValue(in) : KeyState.Content.TOMBSTONE;
@@ -149,44 +146,25 @@ public final class RowCodec {
         return new KeyState.Content.Value(bytes, type);
     }
 
-    private static int clockKind(VectorClock clock) {
-        Map<String, Long> counts = clock.counts();
-        if (counts.isEmpty()) {
-            return 0;
-        }
-        return counts.size() == 1 && counts.containsKey(VectorClock.LOCAL) ? LOCAL_CLOCK : GENERAL_CLOCK;
+    private static int clockFlags(KeyClock clock) {
+        return (clock.fencingNumber() == 0 ? 0 : HAS_FENCING_NUMBER)
+                | (clock.shared().isEmpty() ? 0 : IS_SHARED);
     }
 
-    private static void writeClock(ByteWriter out, VectorClock clock, int kind) {
-        if (kind == LOCAL_CLOCK) {
-            out.writeVarint(clock.count(VectorClock.LOCAL));
-        } else if (kind == GENERAL_CLOCK) {
-            out.writeList(new TreeMap<>(clock.counts()).entrySet(), (to, count) -> {
-                to.writeString(count.getKey());
-                to.writeVarint(count.getValue());
-            });
+    private static void writeClock(ByteWriter out, KeyClock clock, int flags) {
+        if ((flags & HAS_FENCING_NUMBER) != 0) {
+            out.writeVarint(clock.fencingNumber());
+        }
+        if ((flags & IS_SHARED) != 0) {
+            out.writeBytes(clock.shared());
         }
     }
 
-    private static VectorClock readClock(ByteReader in, int kind) {
-        return switch (kind) {
-            case 0 -> VectorClock.NONE;
-            case LOCAL_CLOCK -> new VectorClock(Map.of(VectorClock.LOCAL, in.readVarint()));
-            case GENERAL_CLOCK -> readGeneralClock(in);
-            default -> throw malformed("conflicting vector clock flags");
-        };
-    }
-
-    private static VectorClock readGeneralClock(ByteReader in) {
-        TreeMap<String, Long> counts = new TreeMap<>();
-        int sites = in.readCount(2);
-        for (int i = 0; i < sites; i++) {
-            String site = in.readString();
-            require(counts.isEmpty() || counts.lastKey().compareTo(site) < 0, "sites out of order");
-            counts.put(site, in.readVarint());
-        }
-        VectorClock clock = new VectorClock(Collections.unmodifiableMap(counts));
-        require(clockKind(clock) == GENERAL_CLOCK, "vector clock not in its shortest form");
+    private static KeyClock readClock(ByteReader in, int flags) {
+        KeyClock clock = new KeyClock(
+                (flags & HAS_FENCING_NUMBER) != 0 ? in.readVarint() : 0,
+                (flags & IS_SHARED) != 0 ? in.readBytes() : Bytes.EMPTY);
+        require(clockFlags(clock) == flags, "redundant clock");
         return clock;
     }
 

@@ -1,7 +1,6 @@
 package io.trivet.core.data;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 
 /**
  * A 64-bit hash of a key and its whole row. Replicas compare the XOR of these hashes over a range of keys to find
@@ -63,13 +62,9 @@ public final class RowDigest {
         return 0;
     }
 
-    /** Uses a sum, because the iteration order of the map is unspecified. */
-    private static long clock(VectorClock clock, long seed) {
-        long sum = clock.counts().size();
-        for (Map.Entry<String, Long> count : clock.counts().entrySet()) {
-            sum += avalanche(add(text(count.getKey(), seed), count.getValue()));
-        }
-        return sum;
+    private static long clock(KeyClock clock, long seed) {
+        long hash = add(seed, clock.fencingNumber());
+        return clock.shared().isEmpty() ? hash : add(hash, bytes(clock.shared().array(), seed));
     }
 
     private static long recent(RecentOperations recent, long seed) {

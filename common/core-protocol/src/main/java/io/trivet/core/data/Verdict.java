@@ -22,7 +22,9 @@ public record Verdict(Kind kind, int index) {
         LIMIT_EXCEEDED,
 
         /** The values of the gets exceed the limit of this request. The anchor does not remember this verdict. */
-        RESULT_TOO_LARGE
+        RESULT_TOO_LARGE,
+        /** The write at the index concerns a shared key whose home is not this site. */
+        NOT_AT_HOME
     }
 
     public boolean isCommitted() {

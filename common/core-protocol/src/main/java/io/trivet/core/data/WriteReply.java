@@ -36,7 +36,9 @@ public record WriteReply(Kind kind, RowStamp etag, long version, long counter, l
         /** The lease does not hold the lock. */
         NO_SUCH_LEASE,
         /** The key has an ordinary value. */
-        NOT_A_LOCK;
+        NOT_A_LOCK,
+        /** Linked sites share the key, and only its home may run this operation. It has another home, or none. */
+        NOT_AT_HOME;
 
         public boolean isDecline() {
             return compareTo(ABSENT) >= 0;

@@ -89,7 +89,7 @@ final class TransactionPlan {
                 .map(index -> new Verdict(Verdict.Kind.CONDITION_FAILED, index));
     }
 
-    /** Only an increment can fail. The delete of an absent key does nothing. */
+    /** The delete of an absent key does nothing. */
     private Optional<Verdict> failedWrite(Map<Bytes, Observed> seen) {
         return writes.entrySet().stream()
                 .flatMap(write -> switch (seen.get(write.getKey())
@@ -98,6 +98,7 @@ final class TransactionPlan {
                         .kind()) {
                     case NOT_A_NUMBER -> Stream.of(new Verdict(Verdict.Kind.NOT_A_NUMBER, write.getValue()));
                     case LIMIT_EXCEEDED -> Stream.of(new Verdict(Verdict.Kind.LIMIT_EXCEEDED, write.getValue()));
+                    case NOT_AT_HOME -> Stream.of(new Verdict(Verdict.Kind.NOT_AT_HOME, write.getValue()));
                     default -> Stream.<Verdict>empty();
                 })
                 .min(Comparator.comparingInt(Verdict::index));

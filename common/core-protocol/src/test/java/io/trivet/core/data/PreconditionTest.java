@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 class PreconditionTest {
     private static final RowStamp ETAG = new RowStamp(Ballot.of(1, 2, 3), 7);
     private static final RowStamp OTHER = new RowStamp(Ballot.of(1, 2, 3), 6);
-    private static final KeyState NEVER_THERE = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+    private static final KeyState NEVER_THERE = KeyState.absent(0, OperationId.NONE);
     private static final KeyState DELETED = state(KeyState.Content.TOMBSTONE, 0);
     private static final KeyState PRESENT = state(new KeyState.Content.Value(Bytes.utf8("v"), "text/plain"), 4);
 
     private static KeyState state(KeyState.Content content, long version) {
-        return new KeyState(content, ETAG, version, KeyState.NEVER, 0, VectorClock.NONE, RecentOperations.NONE);
+        return new KeyState(content, ETAG, version, KeyState.NEVER, 0, KeyClock.NONE, RecentOperations.NONE);
     }
 
     private static Match tags(RowStamp... etags) {

@@ -9,13 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class PurgeWatermarkTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
-    private static final VectorClock CLOCK =
-            VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
+    private static final KeyClock CLOCK = KeyClock.of(2);
     private static final PurgeWatermark WATERMARK =
-            new PurgeWatermark(ID, CLOCK, new RowStamp(Ballot.of(1, 1, 1), 9), 77);
+            new PurgeWatermark(ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"));
     private static final RowStamp STAMP = new RowStamp(Ballot.of(1, 2, 3), 4);
 
-    private static Row tombstone(RecentOperations recent, VectorClock clock) {
+    private static Row tombstone(RecentOperations recent, KeyClock clock) {
         return new Row(STAMP, new KeyState(KeyState.Content.TOMBSTONE, STAMP, 0, KeyState.NEVER, 0, clock, recent));
     }
 
@@ -61,14 +60,18 @@ class PurgeWatermarkTest {
 
     @Test
     void coversTheClockOfAPurgedRow() {
-        VectorClock later = CLOCK.tick(VectorClock.LOCAL);
+        KeyClock later = KeyClock.of(3);
         assertEquals(
                 later,
-                WATERMARK.covering(tombstone(RecentOperations.NONE, later)).clock());
+                WATERMARK
+                        .covering(tombstone(RecentOperations.NONE, later))
+                        .absentKeyState()
+                        .clock());
         assertEquals(
                 CLOCK,
                 WATERMARK
-                        .covering(tombstone(RecentOperations.NONE, VectorClock.NONE))
+                        .covering(tombstone(RecentOperations.NONE, KeyClock.NONE))
+                        .absentKeyState()
                         .clock());
     }
 

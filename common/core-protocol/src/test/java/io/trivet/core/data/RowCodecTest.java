@@ -23,7 +23,7 @@ class RowCodecTest {
     void aPlainRowTakesLittleMoreThanItsValue() {
         RowStamp stamp = new RowStamp(Ballot.of(3, 2, 1), 100);
         KeyState.Content value = new KeyState.Content.Value(Bytes.of(new byte[100]), "");
-        VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL);
+        KeyClock clock = KeyClock.of(1);
         KeyState state =
                 new KeyState(value, stamp, 5, KeyState.NEVER, 1_700_000_000_000L, clock, RecentOperations.NONE);
 

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +28,7 @@ class RowDigestTest {
     @Test
     void everyFieldCounts() {
         KeyState s = ROW.state();
-        VectorClock clock = new VectorClock(Map.of("local", 1L, "far", 1L));
+        KeyClock clock = new KeyClock(1, Bytes.utf8("shared"));
         KeyState.Content typed = new KeyState.Content.Value(Bytes.utf8("value"), "text/html");
         List<KeyState> states = List.of(
                 s,
@@ -88,15 +86,8 @@ class RowDigestTest {
     }
 
     @Test
-    void theOrderInWhichAClockListsItsSitesDoesNotCount() {
-        Map<String, Long> forth = new LinkedHashMap<>();
-        forth.put("a", 1L);
-        forth.put("b", 2L);
-        Map<String, Long> back = new LinkedHashMap<>();
-        back.put("b", 2L);
-        back.put("a", 1L);
-        assertEquals(with(new VectorClock(forth)), with(new VectorClock(back)));
-        assertNotEquals(with(new VectorClock(forth)), with(new VectorClock(Map.of("a", 2L, "b", 1L))));
+    void theFencingNumberCounts() {
+        assertNotEquals(with(KeyClock.of(1)), with(KeyClock.of(2)));
     }
 
     @Test
@@ -121,7 +112,7 @@ class RowDigestTest {
     }
 
     private static KeyState absent() {
-        return KeyState.absent(VectorClock.NONE, OperationId.NONE);
+        return KeyState.absent(0, OperationId.NONE);
     }
 
     private static KeyState state(
@@ -136,7 +127,7 @@ class RowDigestTest {
         return RowDigest.of(KEY, new Row(ROW.stamp(), state), 0);
     }
 
-    private static long with(VectorClock clock) {
+    private static long with(KeyClock clock) {
         KeyState s = ROW.state();
         KeyState state =
                 new KeyState(s.content(), s.etag(), s.version(), s.expiresAt(), s.writtenAt(), clock, s.recent());

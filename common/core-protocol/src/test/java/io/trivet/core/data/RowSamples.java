@@ -4,10 +4,8 @@ import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -115,14 +113,11 @@ public class RowSamples {
         return new RecentOperations.Entry(id(), random.nextInt(), random.nextInt(3), reply());
     }
 
-    public VectorClock clock() {
+    public KeyClock clock() {
         return switch (random.nextInt(5)) {
-            case 0 -> VectorClock.NONE;
-            case 1 -> new VectorClock(Map.of("elsewhere", number()));
-            case 2 ->
-                new VectorClock(
-                        new TreeMap<>(Map.of(VectorClock.LOCAL, number(), "a", number(), "zo\u00eb", number())));
-            default -> new VectorClock(Map.of(VectorClock.LOCAL, number()));
+            case 0 -> KeyClock.NONE;
+            case 1 -> new KeyClock(number(), bytes());
+            default -> KeyClock.of(number());
         };
     }
 
@@ -191,6 +186,9 @@ public class RowSamples {
                 () -> new TransactionStep.Decide(stamp(), optional(this::verdict), listOf(2, this::intentName)),
                 () -> new TransactionStep.Resolve(stamp(), random.nextBoolean()),
                 Operation.Action.Get::new,
+                () -> new Operation.Action.Get(random.nextInt(100), true),
+                () -> new Operation.Action.Causal(new Operation.Action.Put(bytes(), text(), number()), number()),
+                () -> new Operation.Action.Merge(bytes()),
                 () -> new Operation.Action.Put(bytes(), text(), number()),
                 Operation.Action.Delete::new,
                 () -> new Operation.Action.Increment(number(), number(), number()),

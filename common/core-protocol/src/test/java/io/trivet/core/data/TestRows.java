@@ -35,8 +35,7 @@ public final class TestRows {
         WriteReply reply = new WriteReply(WriteReply.Kind.CREATED, etag, 7, -1, 0);
         RecentOperations recent =
                 new RecentOperations(List.of(new RecentOperations.Entry(SOME_ID, 42, -9, reply)), OLDER_ID);
-        return new KeyState(
-                content, etag, 7, KeyState.NEVER, 1_700_000_000_001L, VectorClock.NONE.tick(VectorClock.LOCAL), recent);
+        return new KeyState(content, etag, 7, KeyState.NEVER, 1_700_000_000_001L, KeyClock.of(1), recent);
     }
 
     public static ReplicaStorage.Write write(int partition, Row.Entry... entries) {

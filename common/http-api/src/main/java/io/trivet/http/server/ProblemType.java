@@ -32,6 +32,7 @@ public enum ProblemType {
     LIMIT_EXCEEDED(409, "Limit exceeded"),
     LOCK_TIMEOUT(409, "Lock not acquired in time"),
     NOT_A_LOCK(409, "Not a lock"),
+    NOT_AT_HOME(409, "Not the home site"),
     VERSION_CONFLICT(409, "Version conflict"),
     COMMAND_REFUSED(409, "Command refused"),
     COMMAND_OUTDATED(409, "Command outdated"),

@@ -122,6 +122,7 @@ public final class OutcomeMapper {
                         "This lease does not hold the lock: it has expired, was released, or belongs to another name"
                                 + " or prefix. Nothing was changed.");
             case NOT_A_LOCK -> notALock();
+            case NOT_AT_HOME -> notAtHome();
             case CREATED, REPLACED, DELETED, TOUCHED ->
                 throw new IllegalArgumentException("not a declined write: " + reply);
         };
@@ -144,6 +145,13 @@ public final class OutcomeMapper {
                 ? problem
                 : problem.withField("expires_in_ms", reply.counter())
                         .withHeader(HttpHeaders.RETRY_AFTER, Long.toString((reply.counter() + 999) / 1_000));
+    }
+
+    public static ProblemException notAtHome() {
+        return new ProblemException(
+                ProblemType.NOT_AT_HOME,
+                "Linked sites share this key, and this site is not its home. Nothing was changed."
+                        + " Send the request to the home of the key's prefix.");
     }
 
     public static ProblemException notALock() {

@@ -3,7 +3,6 @@ package io.trivet.http.service;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.VectorClock;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.HttpDate;
@@ -14,7 +13,6 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The result of reading a key that exists.
@@ -29,6 +27,7 @@ public record ReadResponse(
         String replica,
         Consistency consistency,
         Optional<OperationId> id) {
+    private static final String LOCAL_SITE = "local";
 
     /**
      * Returns the value, or 304 if only If-None-Match fails. A failed If-Match takes precedence and throws a 412 (RFC
@@ -90,17 +89,16 @@ public record ReadResponse(
                 : Optional.of(Instant.ofEpochMilli(state.expiresAt()).toString());
     }
 
-    /** Skips the JSON encoder in the common case of a single site. */
     private String clockText() {
-        VectorClock clock = state.clock();
-        boolean local = clock.counts().size() == 1 && clock.count(VectorClock.LOCAL) > 0;
-        return local ? "{\"" + VectorClock.LOCAL + "\":" + clock.count(VectorClock.LOCAL) + "}" : clock().encode();
+        return "{\"" + LOCAL_SITE + "\":" + state.fencingNumber() + "}";
     }
 
     public JsonObject clock() {
-        JsonObject clock = new JsonObject();
-        new TreeMap<>(state.clock().counts()).forEach(clock::put);
-        return clock;
+        return clockOf(state);
+    }
+
+    public static JsonObject clockOf(KeyState state) {
+        return JsonObject.of(LOCAL_SITE, state.fencingNumber());
     }
 
     /** The guarantee of a read. */

@@ -114,6 +114,7 @@ final class TransactionResponses {
                         ProblemType.CONTENT_TOO_LARGE,
                         "The values of all gets together exceed the limit of " + transaction.maxReadBytes()
                                 + " bytes. Nothing was changed. Get fewer keys.");
+            case NOT_AT_HOME -> OutcomeMapper.notAtHome().withField("failed_operation", index);
             case COMMITTED -> throw new IllegalArgumentException("not a declined transaction");
         };
     }

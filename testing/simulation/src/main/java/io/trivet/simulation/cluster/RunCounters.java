@@ -28,6 +28,11 @@ public final class RunCounters {
     public long transactions;
     public long committed;
     public long replayed;
+    public long rounds;
+    public long conflicts;
+    public long plans;
+    public long sessionMoves;
+    public long homeWrites;
 
     public void add(RunCounters other) {
         runs += other.runs;
@@ -56,6 +61,11 @@ public final class RunCounters {
         transactions += other.transactions;
         committed += other.committed;
         replayed += other.replayed;
+        rounds += other.rounds;
+        conflicts += other.conflicts;
+        plans += other.plans;
+        sessionMoves += other.sessionMoves;
+        homeWrites += other.homeWrites;
     }
 
     @Override
@@ -71,6 +81,10 @@ public final class RunCounters {
                         ? ""
                         : ", transactions " + transactions + " (committed " + committed + ", replayed " + replayed
                                 + ")")
+                + (rounds == 0
+                        ? ""
+                        : ", rounds " + rounds + ", conflicts " + conflicts + ", plans " + plans + ", session moves "
+                                + sessionMoves + ", writes at a home " + homeWrites)
                 + (backups == 0 ? "" : ", backups " + backups)
                 + (watchEvents == 0
                         ? ""

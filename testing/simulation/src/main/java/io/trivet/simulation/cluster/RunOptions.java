@@ -7,28 +7,39 @@ package io.trivet.simulation.cluster;
  * @param watched whether to add watch clients, which also changes the history
  * @param backedUp whether to add backups and restores, which also changes the history
  * @param transactions whether every second client runs transactions
+ * @param sites whether to run linked sites, which have their own clients
  */
 public record RunOptions(
-        int operations, boolean watched, boolean backedUp, boolean transactions, boolean traced, boolean digested) {
-    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false, false);
+        int operations,
+        boolean watched,
+        boolean backedUp,
+        boolean transactions,
+        boolean sites,
+        boolean traced,
+        boolean digested) {
+    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, backedUp, transactions, traced, digested);
+        return new RunOptions(operations, true, backedUp, transactions, sites, traced, digested);
     }
 
     public RunOptions withBackups() {
-        return new RunOptions(operations, watched, true, transactions, traced, digested);
+        return new RunOptions(operations, watched, true, transactions, sites, traced, digested);
     }
 
     public RunOptions withTransactions() {
-        return new RunOptions(operations, watched, backedUp, true, traced, digested);
+        return new RunOptions(operations, watched, backedUp, true, sites, traced, digested);
+    }
+
+    public RunOptions withSites() {
+        return new RunOptions(operations, watched, backedUp, transactions, true, traced, digested);
     }
 
     public RunOptions withTrace() {
-        return new RunOptions(operations, watched, backedUp, transactions, true, digested);
+        return new RunOptions(operations, watched, backedUp, transactions, sites, true, digested);
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, backedUp, transactions, traced, true);
+        return new RunOptions(operations, watched, backedUp, transactions, sites, traced, true);
     }
 }

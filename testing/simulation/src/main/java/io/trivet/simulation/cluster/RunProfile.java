@@ -58,6 +58,19 @@ public record RunProfile(
         return new RunProfile(kind, shape, network, faults(kind, random), load, settings(kind, random));
     }
 
+    /**
+     * Linked sites always purge early. Most have a single worker, because three whole clusters would make runs slow.
+     * Such a site has no replica changes, and cannot notice a restored database.
+     */
+    static RunProfile ofSite(SeededRandom random, boolean replicated) {
+        RunProfile drawn = of(random, 0);
+        Kind kind = replicated ? drawn.kind : Kind.FAILOVERS;
+        Shape shape = new Shape(replicated ? 4 : 1, replicated ? 3 : 1, random.between(1, 3), 0, 1, 2, 1);
+        Network network = replicated && random.oneIn(2) ? drawn.network : new Network(0, random.below(2) * 0.01, 0, 2);
+        Faults faults = replicated ? drawn.faults : new Faults(random.between(400, 4_000), 0, 0, false);
+        return new RunProfile(kind, shape, network, faults, drawn.load, settings(Kind.REJOIN, random));
+    }
+
     private static Faults faults(Kind kind, SeededRandom random) {
         int faultIntervalMillis = random.between(60, 400);
         int changeIntervalMillis = switch (kind) {

@@ -9,16 +9,28 @@ import java.util.function.Supplier;
 final class RunTrace {
     private final VirtualTime time;
     private final boolean enabled;
-    private final List<String> lines = new ArrayList<>();
+    private final String prefix;
+    private final List<String> lines;
 
     RunTrace(VirtualTime time, boolean enabled) {
+        this(time, enabled, "", new ArrayList<>());
+    }
+
+    private RunTrace(VirtualTime time, boolean enabled, String prefix, List<String> lines) {
         this.time = time;
         this.enabled = enabled;
+        this.prefix = prefix;
+        this.lines = lines;
+    }
+
+    /** Returns a trace that adds to the same lines, and starts each with this name. */
+    RunTrace named(String name) {
+        return new RunTrace(time, enabled, name + ": ", lines);
     }
 
     void add(Supplier<String> line) {
         if (enabled) {
-            lines.add(String.format("%6d  %s", time.now(), line.get()));
+            lines.add(String.format("%6d  %s", time.now(), prefix + line.get()));
         }
     }
 

@@ -30,7 +30,8 @@ final class SimCluster {
     static final int FIRST_CONTROLLER = 1_000;
     static final int FIRST_GATEWAY = 2_000;
 
-    private final VirtualTime time = new VirtualTime();
+    private final SimWorld world;
+    private final VirtualTime time;
     private final SeededRandom random;
     private final RunProfile profile;
 
@@ -42,8 +43,8 @@ final class SimCluster {
     private final RunTrace trace;
     private final FencingCheck fencing = new FencingCheck();
     private final Invariants invariants = new Invariants();
-    private final RunDigest digest = new RunDigest(time);
-    private final RunCounters counters = new RunCounters();
+    private final RunDigest digest;
+    private final RunCounters counters;
     private final CallHistory history = new CallHistory();
     private final List<SimWorker> workers = new ArrayList<>();
     private final List<SimController> controllers = new ArrayList<>();
@@ -54,18 +55,23 @@ final class SimCluster {
     private boolean healed;
 
     SimCluster(
+            SimWorld world,
             SeededRandom random,
             RunProfile profile,
             RunOptions options,
             Optional<WatchWorkload> watchWorkload,
             Optional<BackupWorkload> backupWorkload) {
 
+        this.world = world;
+        this.time = world.time();
+        this.digest = new RunDigest(time);
+        this.counters = world.counters();
         this.random = random;
         this.profile = profile;
 
         this.watchWorkload = watchWorkload;
         this.backupWorkload = backupWorkload;
-        this.trace = new RunTrace(time, options.traced());
+        this.trace = world.trace();
         this.transactions = options.transactions() ? Optional.of(new TransactionHistory()) : Optional.empty();
         transactions.ifPresent(history ->
                 invariants.onChosenRow((key, row) -> history.applied().onChosen(key, row)));
@@ -175,7 +181,7 @@ final class SimCluster {
     }
 
     List<Integer> initialMapVoters() {
-        return IntStream.range(0, 3).boxed().toList();
+        return IntStream.range(0, profile.shape().replicas()).boxed().toList();
     }
 
     boolean isInitial(int number) {
@@ -270,6 +276,10 @@ final class SimCluster {
 
     Optional<TransactionHistory> transactions() {
         return transactions;
+    }
+
+    SimWorld world() {
+        return world;
     }
 
     VirtualTime time() {

@@ -25,11 +25,13 @@ final class SimGateway {
     private KnownLeaders leaders;
     private Optional<SimWatchHub> hub = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
+    private Runnable onStart = () -> {};
 
     SimGateway(SimCluster cluster, int address) {
         this.cluster = cluster;
         this.address = address;
-        this.clock = new SimWallClock(cluster.random().below(30), 0);
+        this.clock = new SimWallClock(
+                cluster.world().clockOffset() + cluster.random().below(30), 0);
         start();
     }
 
@@ -39,6 +41,13 @@ final class SimGateway {
         leaders = new KnownLeaders(time);
         map.ifPresent(gateway::updateMap);
         hub = cluster.watchWorkload().map(watchWorkload -> new SimWatchHub(cluster, this));
+        onStart.run();
+    }
+
+    /** Runs the task now, and again after each restart. */
+    void runOnEachStart(Runnable task) {
+        onStart = task;
+        task.run();
     }
 
     /** Drops all operations in flight without answering their clients. */
@@ -87,6 +96,11 @@ final class SimGateway {
     /** Each restart creates a new hub. */
     SimWatchHub hub() {
         return hub.orElseThrow();
+    }
+
+    /** Use it only from tasks of {@link #time}. Each restart creates a new gateway. */
+    Gateway gateway() {
+        return gateway;
     }
 
     SimScheduler time() {

@@ -17,6 +17,9 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.link.FeedPage;
+import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LaneFeeds;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
@@ -41,6 +44,7 @@ final class SimLane implements StallDetectingStorage.Listener {
     private final int index;
     private final Optional<ChangeFeed> changeFeed;
     private final Optional<LaneBackups> backups;
+    private final Optional<LaneFeeds> feeds;
     private SimStore store;
     private Optional<LaneReplicas> replicas = Optional.empty();
     private Optional<Gateway> gateway = Optional.empty();
@@ -53,6 +57,7 @@ final class SimLane implements StallDetectingStorage.Listener {
         this.changeFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newChangeFeed(process.time()));
         this.changeFeed.ifPresent(watched -> watched.attach(() -> replicas));
         this.backups = cluster.backupWorkload().map(load -> load.newLaneBackups(process.time(), () -> replicas));
+        this.feeds = cluster.world().site().map(site -> new LaneFeeds(() -> replicas, site.settings()));
         this.store = newStore();
     }
 
@@ -163,6 +168,10 @@ final class SimLane implements StallDetectingStorage.Listener {
             replicas.ifPresent(open -> open.tryToLead(request.partition()));
         }
         return backups.orElseThrow().handle(request);
+    }
+
+    Future<FeedPage> feed(FeedRequest request) {
+        return feeds.orElseThrow().handle(request);
     }
 
     void applyMap() {

@@ -26,7 +26,8 @@ final class SimWorker {
         this.number = number;
         this.identity = identity;
         this.database = new SimDatabase(cluster.time(), identity);
-        this.clock = new SimWallClock(cluster.random().below(20), 0);
+        this.clock = new SimWallClock(
+                cluster.world().clockOffset() + cluster.random().below(20), 0);
         database.onCommit((write, result) -> {
             cluster.trace().add(() -> this + " commits " + SimulationListener.describeCommit(write, result));
             cluster.digest().addCommit(number, write, result);

@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Runs one seed: starts a cluster, injects faults under load, heals it and checks the result. */
 public final class Simulation {
@@ -32,16 +33,19 @@ public final class Simulation {
                 options.watched() ? Optional.of(new WatchWorkload(new SeededRandom(~seed))) : Optional.empty();
         Optional<BackupWorkload> backups =
                 options.backedUp() ? Optional.of(new BackupWorkload(new SeededRandom(-seed))) : Optional.empty();
-        this.cluster = new SimCluster(world, profile, options, watchWorkload, backups);
+        this.cluster = new SimCluster(SimWorld.of(options), world, profile, options, watchWorkload, backups);
         this.nemesis = new SimNemesis(cluster, random.fork());
     }
 
     public static RunResult run(long seed, RunOptions options) {
+        if (options.sites()) {
+            return SiteSimulation.run(seed, options);
+        }
         Simulation simulation = new Simulation(seed, options);
         if (options.digested()) {
             simulation.cluster.digest().enable();
         }
-        Optional<String> violation = simulation.runCatching();
+        Optional<String> violation = runCatching(simulation::run);
         simulation.cluster.counters().runs = 1;
         simulation.cluster.counters().events = simulation.cluster.time().executed();
         return new RunResult(
@@ -54,9 +58,9 @@ public final class Simulation {
     }
 
     /** Reports an exception as a violation, so that the trace is kept. */
-    private Optional<String> runCatching() {
+    static Optional<String> runCatching(Supplier<Optional<String>> run) {
         try {
-            return run();
+            return run.get();
         } catch (RuntimeException | Error e) {
             StringWriter text = new StringWriter();
             e.printStackTrace(new PrintWriter(text));

@@ -63,6 +63,7 @@ class SimulationListener implements ConsensusListener {
     @Override
     public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
         cluster.invariants().onRowLearned(partition, ballot, key, row);
+        row.ifPresent(known -> cluster.world().site().ifPresent(site -> site.onKnown(key, known)));
         cluster.trace()
                 .add(() -> node + " learns p" + partition + "/" + name(key) + " "
                         + row.map(Row::toString).orElse("absent") + " under " + ballot);
@@ -95,6 +96,7 @@ class SimulationListener implements ConsensusListener {
     public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
         cluster.counters().purges++;
         cluster.invariants().onPurge(partition, ballot, key, tombstone);
+        cluster.world().site().ifPresent(site -> site.onPurge(key, tombstone));
         cluster.trace().add(() -> node + " purges p" + partition + "/" + name(key) + " " + tombstone);
     }
 

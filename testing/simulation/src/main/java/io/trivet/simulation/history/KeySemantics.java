@@ -1,13 +1,13 @@
 package io.trivet.simulation.history;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 
 /** Specifies how each operation changes a key, and which result it must return. */
 record KeySemantics(ValueIndex values, EtagIndex etags) {
-    static final KeyState ABSENT = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+    static final KeyState ABSENT = KeyState.absent(0, OperationId.NONE);
 
     private static final KeyState.Content ANY_VALUE = new KeyState.Content.Value(Bytes.EMPTY, "");
 
@@ -107,6 +107,6 @@ record KeySemantics(ValueIndex values, EtagIndex etags) {
 
     /** Returns a state that has only the fields that conditions test. */
     static KeyState present(RowStamp etag, long version) {
-        return new KeyState(ANY_VALUE, etag, version, KeyState.NEVER, 0, VectorClock.NONE, RecentOperations.NONE);
+        return new KeyState(ANY_VALUE, etag, version, KeyState.NEVER, 0, KeyClock.NONE, RecentOperations.NONE);
     }
 }

@@ -135,7 +135,7 @@ final class PlausibilityCheck {
             case PRECONDITION_FAILED, VERSION_CONFLICT -> !(action instanceof Operation.Action.Get);
             case NOT_A_NUMBER -> present && action instanceof Operation.Action.Increment;
             // The recorded workloads have no limits and no locks.
-            case ANOTHER_REQUEST, LIMIT_EXCEEDED, LOCK_BUSY, LOCK_FULL, NO_SUCH_LEASE, NOT_A_LOCK -> false;
+            case ANOTHER_REQUEST, LIMIT_EXCEEDED, LOCK_BUSY, LOCK_FULL, NO_SUCH_LEASE, NOT_A_LOCK, NOT_AT_HOME -> false;
         };
         return kind && (absent || present) && (reply.counter() == 0 || action instanceof Operation.Action.Increment);
     }

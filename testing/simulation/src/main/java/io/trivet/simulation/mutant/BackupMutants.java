@@ -41,13 +41,15 @@ final class BackupMutants {
                     RARE,
                     in("LaneBackups").remove("&& known.startedBy() == request.startedBy()")),
             Mutant.of(
-                    "a write ignores the fencing floor", in("WriteBatchApplier").remove(".atLeast(fencingFloor)")),
+                    "a write ignores the fencing floor",
+                    in("WriteBatchApplier")
+                            .replace("Math.max(state.fencingNumber(), fencingFloor)", "state.fencingNumber()")),
             Mutant.of(
                     "the fencing floor is raised during a ballot renewal",
-                    in("Leader").remove("&& quiescence.runningTasks > 0")),
+                    in("Leader").remove("&& quiescence.hasRunningTasks()")),
             Mutant.of(
                     "a purge forgets the fencing floor",
-                    in("PurgeWatermark").replace("highestStamp), fencingFloor)", "highestStamp), 0)")));
+                    in("PurgeWatermark").replace("highestStamp), fencingFloor,", "highestStamp), 0,")));
 
     private BackupMutants() {}
 }

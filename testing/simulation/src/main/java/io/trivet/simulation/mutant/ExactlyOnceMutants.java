@@ -59,7 +59,7 @@ final class ExactlyOnceMutants {
                                     "new RowStamp(ballot, stepBefore + 1)")),
             Mutant.of(
                     "a purge forgets the fencing number",
-                    in("PurgeWatermark").replace("clock.merge(state.clock())", "clock")),
+                    in("PurgeWatermark").replace("Math.max(fencingNumber, state.fencingNumber())", "fencingNumber")),
             Mutant.of(
                     "a retry gets the current fencing number",
                     in("IdempotencyCheck")

@@ -32,6 +32,11 @@ public final class Mutants {
         return TransactionMutants.ALL;
     }
 
+    /** Returns the mutants that only runs with linked sites can catch. */
+    public static List<Mutant> sites() {
+        return SiteMutants.ALL;
+    }
+
     public static Mutant named(String name) {
         return all().filter(mutant -> mutant.name().equals(name))
                 .findAny()
@@ -39,6 +44,6 @@ public final class Mutants {
     }
 
     static Stream<Mutant> all() {
-        return Stream.of(protocol(), watch(), backup(), transactions()).flatMap(List::stream);
+        return Stream.of(protocol(), watch(), backup(), transactions(), sites()).flatMap(List::stream);
     }
 }

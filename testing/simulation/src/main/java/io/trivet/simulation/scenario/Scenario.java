@@ -34,7 +34,12 @@ public enum Scenario {
     UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
     MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
     FORGOTTEN_PROMISE(Scenario::forgottenPromise),
-    PURGED_FUTURE_ID(Scenario::purgedFutureId);
+    PURGED_FUTURE_ID(Scenario::purgedFutureId),
+    FEED_OF_REPLACED_LEADER(SiteScenarios::replacedLeader),
+    SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),
+    WRITE_UNDER_PREVIOUS_PLAN(SiteScenarios::writeUnderPreviousPlan),
+    COMMITTED_INTENT_IN_ROUND(SiteScenarios::committedIntent),
+    LATE_PAGE(SiteScenarios::latePage);
 
     private final Supplier<Optional<String>> script;
 

@@ -5,12 +5,12 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -148,13 +148,7 @@ final class ScriptedCluster {
         RowStamp stamp = new RowStamp(Ballot.of(0, 1, C), 1);
         RecentOperations recent = RecentOperations.droppedUpTo(OperationId.NONE);
         KeyState state = new KeyState(
-                new KeyState.Content.Value(Bytes.utf8(value), ""),
-                stamp,
-                1,
-                KeyState.NEVER,
-                0,
-                VectorClock.NONE.tick("local"),
-                recent);
+                new KeyState.Content.Value(Bytes.utf8(value), ""), stamp, 1, KeyState.NEVER, 0, KeyClock.of(1), recent);
         worker(number).store(new Row.Entry(Bytes.utf8(key), new Row(stamp, state)));
     }
 

@@ -113,7 +113,7 @@ final class ScriptedWorker {
         return execute(0, key, new Operation.Action.Get());
     }
 
-    private Future<OperationResponse> execute(int partition, String key, Operation.Action action) {
+    Future<OperationResponse> execute(int partition, String key, Operation.Action action) {
         return execute(
                 partition, key, action, SimWallClock.START + cluster.time().now());
     }

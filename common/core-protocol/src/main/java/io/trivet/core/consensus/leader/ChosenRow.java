@@ -114,8 +114,9 @@ final class ChosenRow {
         return row.isPresent() ? found(row.get().stamp(), row.get().state()) : new Found(Optional.empty());
     }
 
+    /** Includes the tombstone of a shared key. Only reads that ask for it may get it. */
     static Found found(RowStamp stamp, KeyState state) {
-        return new Found(
-                state.isPresent() ? Optional.of(new Row(stamp, state.withoutRecentOperations())) : Optional.empty());
+        boolean known = state.isPresent() || !state.clock().shared().isEmpty();
+        return new Found(known ? Optional.of(new Row(stamp, state.withoutRecentOperations())) : Optional.empty());
     }
 }

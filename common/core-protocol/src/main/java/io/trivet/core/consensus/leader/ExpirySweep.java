@@ -94,9 +94,7 @@ final class ExpirySweep {
     private Future<Void> renewBallotAndPurge() {
         nextRenewalMillis = leader.nowMillis() + TombstonePurge.graceMillis(leader) / 4;
         List<RowSummary> tombstones = List.copyOf(awaitingNewBallot);
-        return new BallotRenewal(leader)
-                .renew(leader.config())
-                .compose(prepared -> FutureSequence.forEach(tombstones, this::purge));
+        return leader.renewBallot().compose(prepared -> FutureSequence.forEach(tombstones, this::purge));
     }
 
     /** Probes once per page and outside the keys' queues, so that an unavailable replica does not block writes. */

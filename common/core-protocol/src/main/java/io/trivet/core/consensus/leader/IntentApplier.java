@@ -166,11 +166,17 @@ public final class IntentApplier {
                 .findFirst()
                 .orElse(Observed.NO_FAILURE);
         int size = state.content().length();
-        Optional<Row> row = ChosenRow.found(state.etag(), state).row().filter(any -> size <= query.maxValueBytes());
+        Optional<Row> row = ChosenRow.found(state.etag(), state)
+                .row()
+                .filter(any -> state.isPresent() && size <= query.maxValueBytes());
         return new Observed(state.fencingNumber(), failed, size, row, intent, reply);
     }
 
     private boolean holds(Condition condition, KeyState state) {
+        // A copy may show a lock that its home has long given to another holder.
+        if (!batch.isAtHome()) {
+            return false;
+        }
         if (condition instanceof Condition.Held held) {
             return LockCodec.decode(state.content())
                     .flatMap(lock -> lock.at(batch.wallClockMillis()).holder(held.leaseId()))

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
@@ -28,9 +29,10 @@ final class KeyBatch {
     private final List<Caller> callers = new ArrayList<>();
     private KeyState stateForReads;
 
-    KeyBatch(Leader leader, ChosenRow before, PurgeWatermark watermark) {
+    KeyBatch(Leader leader, Bytes key, ChosenRow before, PurgeWatermark watermark) {
         this.intake = leader.intake();
         this.writes = intake.newBatch(before.step(), before.state(watermark), watermark.fencingFloor());
+        leader.sharing(watermark).flatMap(sharing -> sharing.key(key)).ifPresent(writes::share);
         this.watermark = watermark;
         this.memory = leader.lane().cacheBudget();
         this.stateForReads = writes.state();

@@ -149,7 +149,7 @@ public final class KeyCache {
     }
 
     /** Makes the local replica store the chosen rows that are only in this cache. */
-    Future<Void> storeAllLocally() {
+    public Future<Void> storeAllLocally() {
         // A key that is stored meanwhile may be evicted. Its queue would then never resume after a pause.
         return FutureSequence.forEachInBatches(
                 notStoredLocally(),

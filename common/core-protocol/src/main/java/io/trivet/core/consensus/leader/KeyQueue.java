@@ -5,12 +5,12 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +161,7 @@ final class KeyQueue {
     }
 
     private Future<Void> applyBatch(PurgeWatermark watermark) {
-        KeyBatch batch = new KeyBatch(leader, chosenRow, watermark);
+        KeyBatch batch = new KeyBatch(leader, key, chosenRow, watermark);
         inFlight = batch.callers();
         batch.takeFrom(waiting, leader.settings().limits().recentIds());
         if (!waiting.isEmpty()) {
@@ -212,7 +212,7 @@ final class KeyQueue {
     private Row nextRow(KeyState.Content content) {
         KeyState before = chosenRow.state(PurgeWatermark.NONE);
         RowStamp stamp = new RowStamp(leader.ballot(), chosenRow.step() + 1);
-        VectorClock clock = before.clock().tick(VectorClock.LOCAL);
+        KeyClock clock = KeyClock.of(before.fencingNumber() + 1);
         long version = before.version() + 1;
         long writtenAt = leader.wallClockMillis();
         return new Row(stamp, new KeyState(content, stamp, version, KeyState.NEVER, writtenAt, clock, before.recent()));

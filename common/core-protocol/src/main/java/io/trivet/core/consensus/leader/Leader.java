@@ -15,6 +15,8 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.sites.SharingCache;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,6 +44,7 @@ public final class Leader {
     private final SentKeyFilter sentKeys = new SentKeyFilter();
     private final WriteObservers observers = new WriteObservers();
     private final IntentResolver intents = new IntentResolver(this);
+    private final SharingCache sharing = new SharingCache();
     private final Promise<Void> elected = Promise.promise();
     private final Promise<Ballot> ended = Promise.promise();
     private Phase phase = Phase.PREPARING;
@@ -112,12 +115,22 @@ public final class Leader {
                 : readConfirmation.request();
     }
 
-    Future<PurgeWatermark> watermark() {
+    public Future<PurgeWatermark> watermark() {
         KeyQueue queue = cache.get(PurgeWatermark.KEY);
         ChosenRow chosen = queue.chosenRow();
         return chosen.isKnown()
                 ? Future.succeededFuture(PurgeWatermark.of(chosen.row()))
                 : queue.enqueue(queue::ensureKnown).map(known -> PurgeWatermark.of(chosen.row()));
+    }
+
+    /** Returns empty unless this cluster is a linked site. */
+    public Optional<PartitionSharing> sharing(PurgeWatermark watermark) {
+        return sharing.of(watermark);
+    }
+
+    /** Succeeds once all running writes have ended, and a higher ballot has won. */
+    public Future<Void> renewBallot() {
+        return new BallotRenewal(this).renew(config());
     }
 
     /** Succeeds once a watermark is chosen that the function leaves unchanged. */
@@ -131,7 +144,7 @@ public final class Leader {
      */
     boolean mayStartTask(Bytes key) {
         return phase == Phase.LEADING
-                || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY) && quiescence.runningTasks > 0;
+                || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY) && quiescence.hasRunningTasks();
     }
 
     /** Stops starting tasks and confirmations, and calls back when the running ones have finished. */
@@ -357,44 +370,5 @@ public final class Leader {
         /** Running tasks finish, but new tasks wait for a ballot renewal or a transfer. */
         PAUSED,
         ENDED
-    }
-
-    /** Detects when a paused leader has no running tasks or confirmations left. */
-    static final class Quiescence {
-        private final Leader leader;
-        private int runningTasks;
-        private Runnable whenIdle = () -> {};
-
-        Quiescence(Leader leader) {
-            this.leader = leader;
-        }
-
-        void taskStarted() {
-            runningTasks++;
-        }
-
-        void taskFinished() {
-            runningTasks = Math.max(0, runningTasks - 1);
-            check();
-        }
-
-        void check() {
-            if (leader.isPaused() && isIdle()) {
-                whenIdle.run();
-            }
-        }
-
-        private boolean isIdle() {
-            return runningTasks == 0 && leader.readConfirmation().isIdle();
-        }
-
-        void await(Runnable callback) {
-            whenIdle = callback;
-            check();
-        }
-
-        void cancel() {
-            whenIdle = () -> {};
-        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Admits operations to a leader and sends their responses. It rejects operations that are overdue or exceed the
@@ -174,13 +175,16 @@ final class OperationIntake {
 
         /** Returns false if the caller already has a response. */
         boolean complete(OperationOutcome outcome, long newestIdMillis) {
-            return promise.tryComplete(new OperationResponse(applySizeLimit(outcome), newestIdMillis));
+            return promise.tryComplete(new OperationResponse(limitToRequest(outcome), newestIdMillis));
         }
 
-        private OperationOutcome applySizeLimit(OperationOutcome outcome) {
+        private OperationOutcome limitToRequest(OperationOutcome outcome) {
             if (outcome instanceof OperationOutcome.Found found
                     && found.row().isPresent()
                     && request.operation().action() instanceof Operation.Action.Get get) {
+                if (found.row().get().isTombstone() && !get.evenIfDeleted()) {
+                    return new OperationOutcome.Found(Optional.empty());
+                }
                 int size = found.row().get().state().content().length();
                 return get.accepts(size) ? outcome : new OperationOutcome.TooLarge(size);
             }

@@ -6,6 +6,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.sites.SharedKey;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.BitSet;
@@ -49,7 +50,9 @@ final class TombstonePurge {
     Future<Void> run() {
         return queue.enqueue(() -> queue.ensureKnown()
                 .compose(known ->
-                        isStillPurgeable() ? readAllReplicas(true) : postpone("the row or ballot does not allow it"))
+                        isStillPurgeable() ? leader.watermark() : postpone("the row or ballot does not allow it"))
+                .compose(watermark ->
+                        isNeededBySites(watermark) ? postpone("other sites may lack it") : readAllReplicas(true))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
                 .compose(raised -> purge()));
     }
@@ -62,12 +65,23 @@ final class TombstonePurge {
         return same && !proposer.hasEnded() && isAllowed(leader, queue.key(), stamp);
     }
 
+    private boolean isNeededBySites(PurgeWatermark watermark) {
+        Row tombstone = chosenRow.row().orElseThrow();
+        Optional<SharedKey> shared = leader.sharing(watermark).flatMap(sharing -> sharing.key(queue.key()));
+        // A site that has become the home must remove the expired version that it has hidden.
+        if (shared.flatMap(key -> key.expire(tombstone.state(), leader.wallClockMillis()))
+                .isPresent()) {
+            queue.expire();
+        }
+        return shared.filter(key -> !key.mayPurge(tombstone)).isPresent();
+    }
+
     /** All new keys of the partition would inherit such an id, and reject correct ids as too old. */
     private boolean hasIdFromTheFuture(Row tombstone) {
         return tombstone.state().newestId().timeMillis() > leader.wallClockMillis();
     }
 
-    private static Future<Void> postpone(String reason) {
+    private static <T> Future<T> postpone(String reason) {
         return Future.failedFuture(new ConsensusException(reason));
     }
 

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -11,12 +12,13 @@ import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TransactionState;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import io.trivet.core.lock.LockChange;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
+import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SharedRow;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -33,6 +35,9 @@ public final class WriteBatchApplier {
     private final long fencingFloor;
     private KeyState state;
     private int changes;
+    private Optional<SharedKey> shared = Optional.empty();
+    private boolean tentative;
+    private long causalRound;
 
     public WriteBatchApplier(
             ConsensusSettings settings,
@@ -50,22 +55,55 @@ public final class WriteBatchApplier {
         this.fencingFloor = fencingFloor;
     }
 
+    /** Makes the batch follow the rules of linked sites. Call this first. */
+    public void share(SharedKey key) {
+        shared = Optional.of(key);
+    }
+
+    /** Whether this site decides alone about the key. */
+    boolean isAtHome() {
+        return shared.map(SharedKey::isAtHome).orElse(true);
+    }
+
     /** Deletes an expired value. Call this before applying any operation. */
     public void expireIfDue() {
-        if (state.isExpired(wallClockMillis)) {
+        if (shared.isPresent()) {
+            shared.get().expire(state, wallClockMillis).ifPresent(this::store);
+        } else if (state.isExpired(wallClockMillis)) {
             write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
         }
     }
 
     public OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
+        if (operation.action() instanceof Operation.Action.Merge merge) {
+            return merge(merge);
+        }
         Optional<OperationOutcome> decidedById = idempotency.check(operation, state);
         if (decidedById.isPresent()) {
             return decidedById.get();
         }
+        Operation.Action action = operation.action();
+        causalRound = 0;
+        if (action instanceof Operation.Action.Causal causal) {
+            action = causal.write();
+            causalRound = causal.round();
+        }
+        if (shared.isPresent() && !shared.get().allows(action, operation.precondition(), tentative)) {
+            return shared.get().isBecomingHome()
+                    ? OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED)
+                    : decline(operation, mayBeDuplicate, Kind.NOT_AT_HOME);
+        }
         Optional<Kind> failure = operation.precondition().check(state);
         return failure.isPresent()
                 ? decline(operation, mayBeDuplicate, failure.get())
-                : applyAction(operation, mayBeDuplicate, operation.action());
+                : applyAction(operation, mayBeDuplicate, action);
+    }
+
+    /** Repeating a merge changes nothing, so the row need not remember it. */
+    private OperationOutcome merge(Operation.Action.Merge merge) {
+        Optional<SharedRow> theirs = shared.flatMap(key -> key.admit(merge));
+        theirs.flatMap(row -> shared.get().merge(state, row, wallClockMillis)).ifPresent(this::store);
+        return new OperationOutcome.Done(reply(theirs.isPresent() ? Kind.REPLACED : Kind.PRECONDITION_FAILED, 0));
     }
 
     private OperationOutcome applyAction(Operation operation, boolean mayBeDuplicate, Operation.Action action) {
@@ -127,8 +165,7 @@ public final class WriteBatchApplier {
         if (before.isEmpty()) {
             return decline(operation, mayBeDuplicate, Kind.NOT_A_LOCK);
         }
-        LockChange.Result result = LockChange.apply(
-                before.get(), action, wallClockMillis, nextClock().count(VectorClock.LOCAL));
+        LockChange.Result result = LockChange.apply(before.get(), action, wallClockMillis, nextFencingNumber());
         LockState after = result.lock();
         if (result.decline().isEmpty() || !after.equals(before.get())) {
             write(LockCodec.encode(after), after.isEmpty() ? 0 : state.version() + 1, after.expiresAt());
@@ -193,13 +230,30 @@ public final class WriteBatchApplier {
     }
 
     private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt) {
-        changes++;
-        state = new KeyState(
-                content, etag, version, expiresAt, wallClockMillis, nextClock(), state.recent(), state.transactions());
+        long number = nextFencingNumber();
+        Bytes versions = shared.isEmpty()
+                ? Bytes.EMPTY
+                : shared.get().write(state, number, content, wallClockMillis, causalRound);
+        change(content, etag, version, expiresAt, new KeyClock(number, versions));
     }
 
-    private VectorClock nextClock() {
-        return state.clock().atLeast(fencingFloor).tick(VectorClock.LOCAL);
+    /** A new ETag makes {@code If-Match} fail, and so protects versions that a writer has not seen. */
+    private void store(SharedKey.Change change) {
+        boolean same = !change.hasOtherVersions();
+        long version = change.content().isValue() ? state.version() + (same ? 0 : 1) : 0;
+        KeyClock clock = new KeyClock(nextFencingNumber(), change.shared());
+        change(change.content(), same ? state.etag() : nextStamp(), version, change.expiresAt(), clock);
+    }
+
+    private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt, KeyClock clock) {
+        changes++;
+        state = new KeyState(
+                content, etag, version, expiresAt, wallClockMillis, clock, state.recent(), state.transactions());
+    }
+
+    private long nextFencingNumber() {
+        long last = Math.max(state.fencingNumber(), fencingFloor);
+        return (shared.isEmpty() ? last : Math.max(last, shared.get().fencingFloor())) + 1;
     }
 
     private long expiry(long ttlMillis) {
@@ -225,8 +279,11 @@ public final class WriteBatchApplier {
 
     /** Returns a batch that computes an intent's next state. Only the anchor checks ids, so it remembers none. */
     WriteBatchApplier tentative() {
-        return new WriteBatchApplier(
+        WriteBatchApplier next = new WriteBatchApplier(
                 settings, wallClockMillis, ballot, stepBefore + changes, state.withoutRecentOperations(), fencingFloor);
+        next.shared = shared;
+        next.tentative = true;
+        return next;
     }
 
     void setTransactions(TransactionState transactions) {

@@ -17,7 +17,6 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ class IdempotencyCheckTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anIdNotAboveTheNewestDroppedIsTooOld(boolean mayBeDuplicate) {
-        key.withWatermark(id(5), VectorClock.NONE);
+        key.withWatermark(id(5), 0);
         assertEquals(Rejected.tooOld(id(5)), key.send(operation(4, put("a"), Precondition.NONE), mayBeDuplicate));
         assertEquals(Rejected.tooOld(id(5)), key.send(WRITE, mayBeDuplicate));
         assertFalse(key.changed());
@@ -109,7 +108,7 @@ class IdempotencyCheckTest {
 
     @Test
     void theNewestIdOfTheRowCountsAsAClockToo() {
-        key.withWatermark(id(500), VectorClock.NONE);
+        key.withWatermark(id(500), 0);
         Operation ahead = operation(AHEAD + 500, put("a"), Precondition.NONE);
         assertEquals(Kind.CREATED, reply(key.send(ahead, false)).kind());
     }
@@ -161,12 +160,12 @@ class IdempotencyCheckTest {
 
     @Test
     void aNewKeyInheritsThePurgeWatermark() {
-        VectorClock clock = VectorClock.NONE.tick(VectorClock.LOCAL).tick(VectorClock.LOCAL);
-        key.withWatermark(id(5), clock);
+
+        key.withWatermark(id(5), 2);
         key.send(operation(7, put("a"), Precondition.NONE), false);
         Row row = key.chosen(1);
         assertEquals(id(5), row.state().recent().newestDroppedId());
-        assertEquals(clock.tick(VectorClock.LOCAL), row.state().clock());
+        assertEquals(3, row.state().fencingNumber());
         Operation late = operation(3, put("late"), Precondition.NONE);
         assertEquals(Rejected.tooOld(id(7)), key.send(late, false), "the id may have been purged with the key");
     }

@@ -15,7 +15,6 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import java.util.Optional;
@@ -110,7 +109,7 @@ class WriteBatchApplierTest {
         key.apply(new Operation.Action.Touch(500));
         key.apply(DELETE);
         key.apply(DELETE);
-        assertEquals(3, key.row().state().clock().count(VectorClock.LOCAL));
+        assertEquals(3, key.row().state().fencingNumber());
     }
 
     @Test
@@ -147,7 +146,7 @@ class WriteBatchApplierTest {
         key.chosen(500);
         key.expireIfDue();
         assertEquals(reply(Kind.CREATED, 3, 1), key.apply(put("b")));
-        assertEquals(3, key.row().state().clock().count(VectorClock.LOCAL));
+        assertEquals(3, key.row().state().fencingNumber());
     }
 
     @Test

@@ -13,27 +13,37 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.VectorClock;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.sites.SharedKey;
+import java.util.Optional;
 
 /** Runs successive write batches on one key. */
 final class WriteBatchFixture {
     static final Ballot BALLOT = Ballot.of(1, 2, 3);
     static final Operation.Action DELETE = new Operation.Action.Delete();
 
-    private KeyState state = KeyState.absent(VectorClock.NONE, OperationId.NONE);
+    private KeyState state = KeyState.absent(0, OperationId.NONE);
     private long step;
     private long wallClockMillis = WALL_CLOCK;
     private long ids;
+    private Optional<SharedKey> shared = Optional.empty();
     private WriteBatchApplier batch = begin();
 
     private WriteBatchApplier begin() {
-        return new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state, 0);
+        WriteBatchApplier next =
+                new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state, 0);
+        shared.ifPresent(next::share);
+        return next;
+    }
+
+    void share(SharedKey rules) {
+        shared = Optional.of(rules);
+        batch.share(rules);
     }
 
     /** Makes the key absent, in a partition with this purge watermark. */
-    WriteBatchFixture withWatermark(OperationId watermark, VectorClock clock) {
-        state = KeyState.absent(clock, watermark);
+    WriteBatchFixture withWatermark(OperationId watermark, long fencingNumber) {
+        state = KeyState.absent(fencingNumber, watermark);
         batch = begin();
         return this;
     }

@@ -1,0 +1,95 @@
+package io.trivet.core.link;
+
+import io.trivet.core.consensus.leader.WriteObservers;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.sites.PartitionSharing;
+import io.vertx.core.Future;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The shared keys that one leader has recently changed, oldest first. It holds no values, and serves all links. A link
+ * that falls behind it scans the partition instead, so a long separation needs no memory.
+ */
+final class ChangeLog implements WriteObservers.Observer {
+    /** The estimated size of an entry without its key. */
+    private static final int ENTRY_BYTES = 96;
+
+    private final PartitionSharing sharing;
+    private final Ballot name;
+    private final int maxBytes;
+    private final Map<Bytes, Long> sequences = new LinkedHashMap<>();
+
+    private long newest;
+    private long evicted;
+    private long bytes;
+
+    /**
+     * @param name the leader's ballot
+     * @param sequence must exceed the numbers of an earlier log with this name, so that its cursors do not match
+     */
+    ChangeLog(PartitionSharing sharing, Ballot name, long sequence, int maxBytes) {
+        this.newest = sequence;
+        this.evicted = sequence;
+        this.sharing = sharing;
+        this.name = name;
+        this.maxBytes = maxBytes;
+    }
+
+    boolean follows(long planHash) {
+        return sharing.planHash() == planHash;
+    }
+
+    /** Whether the log has every change after the cursor. */
+    boolean covers(FeedCursor cursor) {
+        return cursor.log().equals(name) && cursor.sequence() >= evicted;
+    }
+
+    /** Returns a cursor at the end of this log. Its scan finds all earlier changes. */
+    FeedCursor startScan(Ballot since) {
+        return new FeedCursor(since, name, newest, Optional.of(Bytes.EMPTY));
+    }
+
+    long newestSequence() {
+        return newest;
+    }
+
+    /** Returns the keys with their sequence numbers. */
+    List<Map.Entry<Bytes, Long>> changesAfter(long sequence) {
+        return sequence == newest
+                ? List.of()
+                : sequences.entrySet().stream()
+                        .filter(change -> change.getValue() > sequence)
+                        .map(change -> Map.entry(change.getKey(), change.getValue()))
+                        .toList();
+    }
+
+    @Override
+    public void onChosen(Bytes key, Row row) {
+        if (sharing.plan().prefixOf(key).isEmpty()) {
+            return;
+        }
+        bytes += sequences.remove(key) == null ? ENTRY_BYTES + key.length() : 0;
+        sequences.put(key, ++newest);
+        Iterator<Map.Entry<Bytes, Long>> oldest = sequences.entrySet().iterator();
+        while (bytes > maxBytes) {
+            Map.Entry<Bytes, Long> dropped = oldest.next();
+            evicted = dropped.getValue();
+            bytes -= ENTRY_BYTES + dropped.getKey().length();
+            oldest.remove();
+        }
+    }
+
+    @Override
+    public void onSent(Bytes key, Row row) {}
+
+    @Override
+    public Optional<Future<Void>> holdOn(Bytes key, Row row) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,32 @@
+package io.trivet.core.link;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.sites.SharedRow;
+import java.util.Map;
+
+/**
+ * Chosen rows of one partition. Store the cursor only after all of them are merged.
+ *
+ * @param complete whether the reader now has every change from before its request
+ */
+public record FeedPage(Map<Bytes, SharedRow> rows, FeedCursor cursor, boolean complete) {
+    /** The response to a request that reads nothing. */
+    static final FeedPage EMPTY = new FeedPage(Map.of(), FeedCursor.START, false);
+
+    /** The estimated size of a row without its key and its values. */
+    private static final int ROW_BYTES = 128;
+
+    long estimatedBytes() {
+        return rows.entrySet().stream()
+                .mapToLong(entry -> estimatedBytes(entry.getKey(), entry.getValue()))
+                .sum();
+    }
+
+    static long estimatedBytes(Bytes key, SharedRow row) {
+        return ROW_BYTES
+                + key.length()
+                + row.versions().stream()
+                        .mapToLong(version -> version.value().length())
+                        .sum();
+    }
+}

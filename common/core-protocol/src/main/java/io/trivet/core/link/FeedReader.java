@@ -1,0 +1,153 @@
+package io.trivet.core.link;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.KeySelection;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SharedRow;
+import io.vertx.core.Future;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Builds one {@link FeedPage} at a verified leader: first the keys of the {@link ChangeLog}, then those of a running
+ * scan. It reads each row through the key's queue, so that it sends only chosen rows.
+ */
+final class FeedReader {
+    private final LaneReplicas replicas;
+    private final Leader leader;
+    private final Ballot ballot;
+    private final PartitionSharing sharing;
+    private final ChangeLog log;
+    private final LinkSettings settings;
+    private final Map<Bytes, SharedRow> rows = new TreeMap<>();
+
+    private FeedCursor cursor = FeedCursor.START;
+    private long bytes;
+
+    FeedReader(LaneReplicas replicas, Leader leader, PartitionSharing sharing, ChangeLog log, LinkSettings settings) {
+        this.replicas = replicas;
+        this.leader = leader;
+        this.ballot = leader.ballot();
+        this.sharing = sharing;
+        this.log = log;
+        this.settings = settings;
+    }
+
+    Future<FeedPage> read(FeedRequest.Read request) {
+        cursor = request.cursor();
+        Future<Void> stored = Future.succeededFuture();
+        if (!log.covers(cursor)) {
+            cursor = log.startScan(cursor.since());
+            // The scan sees only the database.
+            stored = leader.cache().storeAllLocally();
+        }
+        List<Map.Entry<Bytes, Long>> changes = log.changesAfter(cursor.sequence());
+        long end = log.newestSequence();
+        return stored.compose(done -> readUntilFull(changes, Map.Entry::getKey, last -> {
+                    cursor = cursor.withSequence(last.getValue());
+                }))
+                .compose(done -> cursor.sequence() == end && cursor.scanFrom().isPresent()
+                        ? scan(request.partition())
+                        : Future.succeededFuture())
+                .map(done ->
+                        toPage(cursor.sequence() == end && cursor.scanFrom().isEmpty()));
+    }
+
+    private FeedPage toPage(boolean complete) {
+        Ballot since = complete ? ballot : cursor.since();
+        return new FeedPage(rows, new FeedCursor(since, cursor.log(), cursor.sequence(), cursor.scanFrom()), complete);
+    }
+
+    /** Examines one page of keys. The reader may have seen only some rows of its last ballot, so it gets them again. */
+    private Future<Void> scan(int partition) {
+        cursor = cursor.withScanFrom(cursor.scanFrom().flatMap(sharing.plan()::nextSharedFrom));
+        if (cursor.scanFrom().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        KeySelection from = new KeySelection.All(cursor.scanFrom().get());
+        return replicas.handle(new ReplicaRequest.ListKeys(partition, leader.ballot(), from, settings.scanKeys()))
+                .compose(response -> {
+                    LinkException.require(response instanceof ReplicaResponse.KeyPage, "the leadership has ended");
+                    ReplicaResponse.KeyPage page = (ReplicaResponse.KeyPage) response;
+                    List<Bytes> changed = page.keys().stream()
+                            .filter(stored -> !stored.stamp().ballot().isBelow(cursor.since()))
+                            .map(ReplicaResponse.RowSummary::key)
+                            .filter(key -> sharing.key(key).isPresent())
+                            .toList();
+                    return readUntilFull(changed, key -> key, this::scanAfter).map(all -> {
+                        if (all && page.hasMore()) {
+                            scanAfter(page.last().key());
+                        } else if (all) {
+                            cursor = cursor.withScanFrom(Optional.empty());
+                        }
+                        return null;
+                    });
+                });
+    }
+
+    private void scanAfter(Bytes key) {
+        cursor = cursor.withScanFrom(Optional.of(key.successor()));
+    }
+
+    /** Returns whether the rows of all items were read. */
+    private <T> Future<Boolean> readUntilFull(List<T> items, Function<T, Bytes> key, Consumer<T> onRead) {
+        Iterator<T> left = items.iterator();
+        return FutureSequence.repeat(left, same -> {
+                    if (!left.hasNext() || bytes >= settings.pageBytes()) {
+                        return Future.succeededFuture(Optional.empty());
+                    }
+                    T item = left.next();
+                    return add(key.apply(item)).map(done -> {
+                        onRead.accept(item);
+                        return Optional.of(left);
+                    });
+                })
+                .map(done -> !left.hasNext());
+    }
+
+    private Future<Void> add(Bytes key) {
+        return chosenRow(key)
+                .compose(row -> row.flatMap(found -> found.state().intent()).isPresent()
+                        ? awaitIntent(key).compose(ended -> chosenRow(key))
+                        : Future.succeededFuture(row))
+                .map(row -> {
+                    SharedKey rules = sharing.key(key).orElseThrow();
+                    row.map(found -> rules.read(found.state()))
+                            .filter(shared -> !shared.equals(SharedRow.NONE))
+                            .ifPresent(shared -> {
+                                rows.put(key, shared);
+                                bytes += FeedPage.estimatedBytes(key, shared);
+                            });
+                    return null;
+                });
+    }
+
+    private Future<Optional<Row>> chosenRow(Bytes key) {
+        return leader.rewrite(key, row -> Optional.empty());
+    }
+
+    /** The transaction may already be committed, or rely on a lock. A later intent cannot matter to this round. */
+    private Future<Void> awaitIntent(Bytes key) {
+        long deadline = leader.env().scheduler().nowMillis()
+                + leader.env().settings().times().quorumTimeoutMillis();
+        return leader.execute(key, new Operation.Action.Get(), deadline).map(outcome -> {
+            LinkException.require(outcome instanceof OperationOutcome.Found, "a transaction blocks a key");
+            return null;
+        });
+    }
+}

@@ -1,0 +1,98 @@
+package io.trivet.core.link;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.sites.PulledRow;
+import io.trivet.core.sites.SharedRow;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SitePlan;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Pulls the changed rows of one other site under one plan, whichever site wrote them (L5). Several nodes may run the
+ * same link at once without harm.
+ */
+final class SiteLink {
+    private final SiteRecords records;
+    private final LinkTransport transport;
+    private final SitePlan plan;
+    private final long planHash;
+    private final SiteId self;
+    private final SiteId source;
+    private final int partitions;
+
+    /** The ballot that each partition of this site has been told. */
+    private final Map<Integer, Ballot> acknowledged = new HashMap<>();
+
+    private Optional<Report> waiting = Optional.empty();
+
+    /** What the source had received before a round. It counts only once that round is complete here (L7). */
+    private record Report(long round, List<Ballot> received) {}
+
+    SiteLink(SiteRecords records, LinkTransport transport, SitePlan plan, SiteId self, SiteId source, int partitions) {
+        this.records = records;
+        this.transport = transport;
+        this.plan = plan;
+        this.planHash = plan.hash();
+        this.self = self;
+        this.source = source;
+        this.partitions = partitions;
+    }
+
+    /** Runs one pull, and returns whether the source has more rows waiting. */
+    Future<Boolean> pull() {
+        return records.progress(source).compose(stored -> {
+            LinkProgress before = stored.value().under(plan);
+            return transport
+                    .pull(source, new PullSource.Request(plan.version(), planHash, self, before.cursors()))
+                    .compose(response -> {
+                        LinkException.require(response.round() > before.round(), "the other site has lost data");
+                        LinkException.require(!response.pages().isEmpty(), "the other site is not ready for this plan");
+                        LinkProgress after = before.after(response);
+                        return mergeAll(response)
+                                .compose(merged -> records.storeProgress(source, after, stored.unchanged()))
+                                .compose(done -> acknowledge(response, after))
+                                .map(response.pages().values().stream().anyMatch(page -> !page.complete()));
+                    });
+        });
+    }
+
+    private Future<Void> mergeAll(PullSource.Response response) {
+        List<Map.Entry<Bytes, SharedRow>> rows = response.pages().values().stream()
+                .flatMap(page -> page.rows().entrySet().stream())
+                .toList();
+        return FutureSequence.forEachInBatches(
+                rows,
+                row -> records.merge(row.getKey(), new PulledRow(planHash, source, response.round(), row.getValue())));
+    }
+
+    private Future<Void> acknowledge(PullSource.Response response, LinkProgress progress) {
+        Report report = waiting.orElse(new Report(response.round(), response.received()));
+        boolean complete = progress.roundUnderPlan() >= report.round;
+        waiting = complete ? Optional.empty() : Optional.of(report);
+        List<Integer> all =
+                IntStream.range(0, complete ? partitions : 0).boxed().toList();
+        return FutureSequence.forEachInBatches(all, partition -> acknowledge(partition, report));
+    }
+
+    /** After a failure, the next round tells the partition again. */
+    private Future<Void> acknowledge(int partition, Report report) {
+        Ballot ballot = partition < report.received.size() ? report.received.get(partition) : Ballot.NONE;
+        if (ballot.equals(acknowledged.get(partition))) {
+            return Future.succeededFuture();
+        }
+        PartitionSharing.Receipt receipt = new PartitionSharing.Receipt(ballot, report.round);
+        return transport
+                .send(new FeedRequest.Acknowledge(partition, planHash, source, receipt))
+                .onSuccess(done -> acknowledged.put(partition, ballot))
+                .<Void>mapEmpty()
+                .otherwiseEmpty();
+    }
+}

@@ -1,0 +1,115 @@
+package io.trivet.core.link;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.sites.PulledRow;
+import io.trivet.core.sites.SiteCodec;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SitePlan;
+import io.vertx.core.Future;
+import java.util.function.Function;
+
+/**
+ * The keys in which a site keeps its plan, its round counter and the progress of its links. They are ordinary
+ * linearizable keys, so any node can continue the work of another.
+ */
+public final class SiteRecords {
+    public static final Bytes ROUND = key("round");
+
+    private static final Bytes PLAN = key("plan");
+
+    private final Gateway gateway;
+
+    /** A record, and the condition that holds until somebody changes it. */
+    record Stored<T>(T value, Precondition unchanged) {}
+
+    public SiteRecords(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    private static Bytes key(String name) {
+        byte[] bytes = Bytes.utf8(" " + name).array();
+        bytes[0] = SitePlan.RESERVED.array()[0];
+        return Bytes.of(bytes);
+    }
+
+    public Future<SitePlan> plan() {
+        return read(PLAN, SiteCodec::decodePlan, SitePlan.NONE).map(Stored::value);
+    }
+
+    /** You can repeat this after a failure. The links take the plan up by themselves. */
+    public Future<Void> apply(SitePlan plan) {
+        return read(PLAN, SiteCodec::decodePlan, SitePlan.NONE).compose(stored -> {
+            if (stored.value.equals(plan)) {
+                return Future.succeededFuture();
+            }
+            LinkException.require(stored.value.version() < plan.version(), "the site already has a later plan");
+            return replace(PLAN, SiteCodec.encode(plan), stored.unchanged);
+        });
+    }
+
+    /** Returns the number of the last round that has begun. */
+    Future<Long> currentRound() {
+        return read(ROUND, bytes -> Long.parseLong(bytes.text()), 0L).map(Stored::value);
+    }
+
+    Future<Long> beginRound() {
+        return write(GatewayRequest.of(ROUND, new Operation.Action.Increment(1)))
+                .map(WriteReply::counter);
+    }
+
+    Future<Stored<LinkProgress>> progress(SiteId source) {
+        return read(linkKey(source), bytes -> SiteCodec.decode(bytes, LinkProgress::read), LinkProgress.NONE);
+    }
+
+    /** Fails if another node has stored its progress meanwhile. The round could otherwise fall. */
+    Future<Void> storeProgress(SiteId source, LinkProgress progress, Precondition unchanged) {
+        return replace(linkKey(source), SiteCodec.encode(progress, (out, value) -> value.write(out)), unchanged);
+    }
+
+    public static Bytes linkKey(SiteId source) {
+        return key("link/" + source);
+    }
+
+    /** Fails unless the row is now part of the key's state. */
+    Future<Void> merge(Bytes key, PulledRow row) {
+        return write(GatewayRequest.of(key, row.toAction())).mapEmpty();
+    }
+
+    private <T> Future<Stored<T>> read(Bytes key, Function<Bytes, T> decode, T absent) {
+        return gateway.submit(GatewayRequest.of(key, new Operation.Action.Get()))
+                .map(result -> {
+                    if (!(result instanceof GatewayResult.Found found)) {
+                        throw new LinkException("a key of this site is unavailable");
+                    }
+                    return found.row()
+                            .map(Row::state)
+                            .map(state -> new Stored<>(
+                                    decode.apply(((KeyState.Content.Value) state.content()).bytes()),
+                                    Precondition.ifMatch(state.etag())))
+                            .orElse(new Stored<>(absent, Precondition.ifAbsent()));
+                });
+    }
+
+    private Future<Void> replace(Bytes key, Bytes value, Precondition unchanged) {
+        Operation.Action put = new Operation.Action.Put(value, "", Operation.Action.NO_TTL);
+        return write(GatewayRequest.of(key, put).withCondition(unchanged)).mapEmpty();
+    }
+
+    private Future<WriteReply> write(GatewayRequest request) {
+        return gateway.submit(request).map(result -> {
+            if (!(result instanceof GatewayResult.Done done)) {
+                throw new LinkException("a key of this site is unavailable");
+            }
+            LinkException.require(!done.reply().isDecline(), "another round or plan has overtaken this one");
+            return done.reply();
+        });
+    }
+}

@@ -1,0 +1,65 @@
+package io.trivet.core.sites;
+
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The plan that one partition follows, and its receipts from the other sites. The {@link PurgeWatermark} stores it, so
+ * every leader of the partition knows it before it writes.
+ *
+ * @param installedUnder the ballot that stored the plan. Writes of this ballot may still follow the previous plan.
+ * @param homeUpTo this site may write the prefixes whose home it has become up to this version of the plan (L11)
+ * @param receipts only those under this plan
+ */
+public record PartitionSharing(
+        SitePlan plan,
+        long planHash,
+        SiteId self,
+        Ballot installedUnder,
+        int homeUpTo,
+        SortedMap<SiteId, Receipt> receipts) {
+
+    /**
+     * Another site has all rows of the partition below this ballot. This site has since merged a whole round of it.
+     *
+     * @param round that round. Rows from earlier rounds may be older than a purged tombstone (L8).
+     */
+    public record Receipt(Ballot ballot, long round) {}
+
+    public PartitionSharing {
+        receipts = Collections.unmodifiableSortedMap(new TreeMap<>(receipts));
+        boolean heardFromAll = receipts.keySet().containsAll(plan.sitesBesides(self));
+        homeUpTo = heardFromAll ? plan.version() : homeUpTo;
+    }
+
+    /** Returns the state with this plan, unless the partition already has the same or a later one. */
+    public static PartitionSharing install(
+            Optional<PartitionSharing> present, SitePlan plan, SiteId self, Ballot ballot) {
+        int homeUpTo = present.map(PartitionSharing::homeUpTo).orElse(0);
+        return present.filter(known -> known.plan.version() >= plan.version())
+                .orElseGet(() -> new PartitionSharing(plan, plan.hash(), self, ballot, homeUpTo, new TreeMap<>()));
+    }
+
+    /** Changes only if the ballot rises, so that idle links cost the partition no writes. */
+    public PartitionSharing with(SiteId site, Receipt receipt) {
+        if (receipts.containsKey(site) && !receipt.ballot.isAbove(receipts.get(site).ballot)) {
+            return this;
+        }
+        SortedMap<SiteId, Receipt> next = new TreeMap<>(receipts);
+        next.put(site, receipt);
+        return new PartitionSharing(plan, planHash, self, installedUnder, homeUpTo, next);
+    }
+
+    /** Returns empty if the key is not shared. */
+    public Optional<SharedKey> key(Bytes key) {
+        return plan.prefixOf(key).map(prefix -> new SharedKey(this, prefix));
+    }
+
+    Receipt receiptOf(SiteId site) {
+        return receipts.getOrDefault(site, new Receipt(Ballot.NONE, 0));
+    }
+}

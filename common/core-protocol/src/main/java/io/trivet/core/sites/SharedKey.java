@@ -1,0 +1,173 @@
+package io.trivet.core.sites;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules for the rows of one shared prefix, at this site. */
+public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
+    /** A row without a home can hold a value of every site. */
+    public static final int MAX_BYTES_WITHOUT_HOME = 256 << 10;
+
+    /** Restores use the fencing numbers below this one. */
+    private static final long FIRST_HOME_NUMBER = 1L << 49;
+
+    private static final long NUMBERS_PER_PLAN = 1L << 40;
+
+    /**
+     * The next state of a row after a merge or an expiry.
+     *
+     * @param hasOtherVersions false if only the clocks have changed
+     */
+    public record Change(KeyState.Content content, long expiresAt, Bytes shared, boolean hasOtherVersions) {}
+
+    /** A new home waits for a round from every other site. The old home has then stopped, and its writes are here. */
+    public boolean isAtHome() {
+        return isHomeInPlan() && partition.homeUpTo() >= prefix.homeSince();
+    }
+
+    public boolean isBecomingHome() {
+        return isHomeInPlan() && !isAtHome();
+    }
+
+    private boolean isHomeInPlan() {
+        return prefix.home().equals(Optional.of(partition.self()));
+    }
+
+    /** Without a home, no site can promise that it is the only one to create a key, count or hold a lock. */
+    public boolean allows(Operation.Action action, Precondition condition, boolean inTransaction) {
+        if (prefix.home().isPresent()) {
+            return isAtHome();
+        }
+        boolean replaces = action instanceof Operation.Action.Put
+                || action instanceof Operation.Action.Delete
+                || action instanceof Operation.Action.Touch;
+        return replaces
+                && !inTransaction
+                && action.valueBytes() <= MAX_BYTES_WITHOUT_HOME
+                && condition.ifNoneMatch() instanceof Precondition.Match.NotGiven;
+    }
+
+    /** The numbers of a home exceed those of all earlier homes, even if their last writes were lost (L12). */
+    public long fencingFloor() {
+        return isAtHome() ? firstNumberOf(prefix.homeSince()) : 0;
+    }
+
+    private static long firstNumberOf(int planVersion) {
+        return FIRST_HOME_NUMBER + planVersion * NUMBERS_PER_PLAN;
+    }
+
+    /** A row that was last changed before it was shared counts as a write of this site. */
+    public SharedRow read(KeyState state) {
+        return stored(state)
+                .filter(stored -> stored.validFrom() == validFrom())
+                .map(stored -> stored.toRow(state))
+                .orElseGet(() -> state.etag().equals(RowStamp.NONE) ? SharedRow.NONE : asOwnWrite(state));
+    }
+
+    /** Returns the rounds that a causal read of this state must wait for. */
+    public static VectorClock roundsBefore(KeyState state) {
+        return stored(state).map(stored -> stored.hidden().after()).orElse(VectorClock.NONE);
+    }
+
+    private static Optional<StoredVersions> stored(KeyState state) {
+        return Optional.of(state.clock().shared())
+                .filter(bytes -> !bytes.isEmpty())
+                .map(SiteCodec::decodeStored);
+    }
+
+    /** Clocks from an earlier time of sharing may cover writes whose tombstones are purged. */
+    private int validFrom() {
+        return Math.max(prefix.sharedIn(), partition.self().joinedIn());
+    }
+
+    private SharedRow asOwnWrite(KeyState state) {
+        // The count must not look like that of a home.
+        long count = Math.min(state.fencingNumber(), firstNumberOf(prefix.sharedIn()) - 1);
+        return replace(SharedRow.NONE, count, state.content(), state.writtenAt(), state.expiresAt());
+    }
+
+    /** A write replaces all versions that this site holds (L1). */
+    private SharedRow replace(SharedRow row, long count, KeyState.Content content, long writtenAt, long expiresAt) {
+        List<Version> versions = content instanceof KeyState.Content.Value value
+                ? List.of(new Version(partition.self(), count, writtenAt, expiresAt, value))
+                : List.of();
+        return new SharedRow(row.clock().raise(partition.self(), count), row.after(), versions);
+    }
+
+    /**
+     * Returns the shared bytes of the row after a put, a touch or a delete.
+     *
+     * @param causalRound 0 unless the write belongs to a causal session
+     */
+    public Bytes write(KeyState before, long count, KeyState.Content content, long wallClockMillis, long causalRound) {
+        SharedRow written = replace(read(before), count, content, wallClockMillis, KeyState.NEVER);
+        VectorClock after = written.after().raise(partition.self(), causalRound);
+        SharedRow row = new SharedRow(written.clock(), after, written.versions());
+        return SiteCodec.encode(
+                StoredVersions.of(validFrom(), row, row.versions().stream().findAny()));
+    }
+
+    /** Returns empty if the row is malformed, belongs to another plan (L9), or may predate a purge (L8). */
+    public Optional<SharedRow> admit(Operation.Action.Merge merge) {
+        return SiteCodec.decodePulled(merge.pulled())
+                .filter(pulled -> pulled.planHash() == partition.planHash())
+                .filter(pulled ->
+                        pulled.round() >= partition.receiptOf(pulled.source()).round())
+                .map(PulledRow::row);
+    }
+
+    /** Returns empty if nothing changes. Storing such a row would send it back and forth forever (L4). */
+    public Optional<Change> merge(KeyState state, SharedRow theirs, long wallClockMillis) {
+        SharedRow own = read(state);
+        SharedRow merged = withoutEarlierHomes(own.merge(theirs));
+        return merged.equals(own) ? Optional.empty() : Optional.of(change(state, merged, wallClockMillis));
+    }
+
+    /** The last write of an earlier home can arrive late, if its outcome was unknown. The later home wins. */
+    private SharedRow withoutEarlierHomes(SharedRow row) {
+        long newest = row.clock().highestCount();
+        boolean writtenByHome = prefix.home().isPresent() && newest > firstNumberOf(prefix.sharedIn());
+        return row.without(version -> writtenByHome && version.count() < newest);
+    }
+
+    /** Returns empty if no version is due. */
+    public Optional<Change> expire(KeyState state, long wallClockMillis) {
+        SharedRow row = read(state);
+        boolean due = state.isExpired(wallClockMillis)
+                || !withoutExpired(row, wallClockMillis).equals(row);
+        return due ? Optional.of(change(state, row, wallClockMillis)) : Optional.empty();
+    }
+
+    /** A copy only hides an expired version. Its fast clock could otherwise end a lock at the home (L12). */
+    private SharedRow withoutExpired(SharedRow row, long wallClockMillis) {
+        boolean mayExpire = prefix.home().isEmpty() || isAtHome();
+        return row.without(version -> mayExpire && version.isExpired(wallClockMillis));
+    }
+
+    private Change change(KeyState before, SharedRow changed, long wallClockMillis) {
+        SharedRow row = withoutExpired(changed, wallClockMillis);
+        Optional<Version> shown = row.shown(wallClockMillis);
+        KeyState.Content content = shown.<KeyState.Content>map(Version::value).orElse(KeyState.Content.TOMBSTONE);
+        return new Change(
+                content,
+                shown.map(Version::expiresAt).orElse(KeyState.NEVER),
+                SiteCodec.encode(StoredVersions.of(validFrom(), row, shown)),
+                !row.versions().equals(read(before).versions()) || !content.equals(before.content()));
+    }
+
+    /** A site that lacks the tombstone would send the deleted value back (L7). */
+    public boolean mayPurge(Row tombstone) {
+        return read(tombstone.state()).versions().isEmpty()
+                && partition.plan().sitesBesides(partition.self()).stream()
+                        .allMatch(site -> partition
+                                .receiptOf(site)
+                                .ballot()
+                                .isAbove(tombstone.stamp().ballot()));
+    }
+}

@@ -1,0 +1,95 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.link.FeedPage;
+import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LinkTransport;
+import io.trivet.core.link.PullSource;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.sites.SiteId;
+import io.trivet.fixture.SimScheduler;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Carries the link requests of one run of a gateway, within its site and to the others. */
+final class SimLinkTransport implements LinkTransport {
+    private static final int FEED_TIMEOUT_MILLIS = 200;
+    private static final int PULL_TIMEOUT_MILLIS = 700;
+
+    private final SiteSimulation run;
+    private final SimSite site;
+    private final SimCluster cluster;
+    private final SimGateway gateway;
+    private final SimScheduler time;
+
+    SimLinkTransport(SiteSimulation run, SimSite site, SimGateway gateway) {
+        this.run = run;
+        this.site = site;
+        this.cluster = site.cluster();
+        this.gateway = gateway;
+        this.time = gateway.time();
+    }
+
+    @Override
+    public Future<FeedPage> send(FeedRequest request) {
+        Promise<FeedPage> response = withTimeout(FEED_TIMEOUT_MILLIS);
+        int worker = gateway.knownLeader(request.partition());
+        cluster.call(
+                        gateway.address(),
+                        worker,
+                        time,
+                        process -> process.lane(request.partition())
+                                .feed(request)
+                                .onFailure(site::onFailure)
+                                .map(Optional::of)
+                                .otherwise(Optional.empty()))
+                .onSuccess(page -> {
+                    cluster.trace().add(() -> "w" + worker + " answers " + request + ": " + page);
+                    page.ifPresentOrElse(response::tryComplete, () -> response.tryFail("the request was refused"));
+                });
+        return response.future();
+    }
+
+    @Override
+    public Future<PullSource.Response> pull(SiteId source, PullSource.Request request) {
+        Promise<PullSource.Response> response = withTimeout(PULL_TIMEOUT_MILLIS);
+        SimSite other = run.site(source);
+        run.send(
+                site,
+                other,
+                () -> answer(
+                        other,
+                        request,
+                        answer -> run.send(other, site, () -> {
+                            run.rows().onOffered(site, answer);
+                            run.maybeFreeze(gateway, answer);
+                            time.deliver(() -> {
+                                cluster.trace().add(() -> gateway + " has pulled from " + other + ": " + answer);
+                                response.tryComplete(answer);
+                            });
+                        })));
+        return response.future();
+    }
+
+    private void answer(SimSite source, PullSource.Request request, Consumer<PullSource.Response> respond) {
+        SimGateway answering = source.cluster().pickGateway(source.cluster().random());
+        if (answering.isReady()) {
+            PullSource pulls = new PullSource(
+                    new SiteRecords(answering.gateway()),
+                    new SimLinkTransport(run, source, answering),
+                    source.cluster().profile().shape().partitions(),
+                    source.settings());
+            answering
+                    .time()
+                    .deliver(() ->
+                            pulls.pull(request).onFailure(source::onFailure).onSuccess(respond::accept));
+        }
+    }
+
+    private <T> Promise<T> withTimeout(long millis) {
+        Promise<T> response = Promise.promise();
+        time.schedule(millis, () -> response.tryFail("no answer in time"));
+        return response;
+    }
+}

@@ -1,0 +1,157 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.link.LinkSettings;
+import io.trivet.core.link.SiteLinks;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SitePlan;
+import java.util.List;
+import java.util.Optional;
+
+/** One of several linked sites: a simulated cluster with its own faults, whose gateways run the real {@link SiteLinks}. */
+final class SimSite {
+    static final int MAX_CLOCK_OFFSET = 400;
+
+    private static final int ELECTION_CHECK_MILLIS = 100;
+
+    private final SiteSimulation run;
+    private final SiteId id;
+    private final String identity;
+    private final LinkSettings settings;
+    private final SimCluster cluster;
+    private final SimNemesis nemesis;
+    private final ReplicaConvergence leaders;
+
+    /** The newest plan that the operator has stored here. */
+    private SitePlan plan = SitePlan.NONE;
+
+    SimSite(SiteSimulation run, SiteId id, String identity, SeededRandom random, boolean replicated) {
+        this.run = run;
+        this.id = id;
+        this.identity = identity;
+        this.settings = new LinkSettings(
+                random.between(30, 150),
+                random.pick(List.of(1, 400, 100_000)),
+                random.pick(List.of(1, 100_000)),
+                random.pick(List.of(250, 100_000)),
+                random.pick(List.of(2, 100, 100)),
+                random.pick(List.of(500, 100_000)));
+        this.cluster = new SimCluster(
+                run.world().forSite(this, random.below(MAX_CLOCK_OFFSET)),
+                random.fork(),
+                RunProfile.ofSite(random, replicated),
+                RunOptions.DEFAULT,
+                Optional.empty(),
+                Optional.empty());
+        this.nemesis = new SimNemesis(cluster, random.fork());
+        this.leaders = new ReplicaConvergence(cluster);
+        cluster.trace().add(() -> cluster.profile() + " " + settings);
+    }
+
+    /** @param pullers how many gateways run the links at the same time */
+    void start(int pullers) {
+        cluster.start();
+        cluster.gateways().stream()
+                .limit(pullers)
+                .forEach(gateway -> gateway.runOnEachStart(() -> startLinks(gateway)));
+        electLeaders();
+    }
+
+    private void startLinks(SimGateway gateway) {
+        SiteLinks links = new SiteLinks(
+                new SiteRecords(gateway.gateway()),
+                new SimLinkTransport(run, this, gateway),
+                gateway.time(),
+                new SiteLinks.LocalSite(identity, cluster.profile().shape().partitions()),
+                settings,
+                this::onFailure);
+        gateway.time().schedule(1, links::start);
+    }
+
+    /** Every failure but a {@link LinkException} is a bug. */
+    void onFailure(Throwable cause) {
+        cluster.trace().add(() -> "a link step fails: " + cause.getMessage());
+        if (cause.getClass().getName().startsWith("java.")) {
+            run.report("internal error at " + this + ": " + cause + " at " + cause.getStackTrace()[0]);
+        }
+    }
+
+    private void electLeaders() {
+        cluster.time().schedule(ELECTION_CHECK_MILLIS, this::electLeaders);
+        if (cluster.workers().stream()
+                .flatMap(worker -> worker.process().stream())
+                .anyMatch(process -> process.map().isPresent())) {
+            leaders.electMissingLeaders();
+        }
+    }
+
+    boolean isReady() {
+        return cluster.gateways().stream().allMatch(SimGateway::isReady);
+    }
+
+    /** The operator's command may fail, and is then repeated later. */
+    void apply(SitePlan newest, SimGateway gateway) {
+        if (plan.version() < newest.version() && gateway.isReady()) {
+            gateway.time()
+                    .deliver(() -> new SiteRecords(gateway.gateway())
+                            .apply(newest)
+                            .onSuccess(stored -> {
+                                cluster.trace().add(() -> "has stored " + newest);
+                                plan = newest.version() > plan.version() ? newest : plan;
+                            }));
+        }
+    }
+
+    /** A leader has learned that the row is chosen. */
+    void onKnown(Bytes key, Row row) {
+        run.rows().onKnown(this, key, row);
+    }
+
+    void onPurge(Bytes key, Row tombstone) {
+        run.rows().onPurge(this, key, tombstone);
+    }
+
+    /** A purge needs all replicas, and the simulation may never replace a retired worker. */
+    boolean canPurge() {
+        return cluster.workers().stream().noneMatch(SimWorker::isRetired);
+    }
+
+    /** Returns empty if the key was purged or never written. */
+    Optional<Row> chosenRow(Bytes key) {
+        return cluster.gateways()
+                .get(0)
+                .map()
+                .flatMap(map -> cluster.invariants().newestChosenRow(map.partitionOf(key.array()), key));
+    }
+
+    SiteId id() {
+        return id;
+    }
+
+    String identity() {
+        return identity;
+    }
+
+    SitePlan plan() {
+        return plan;
+    }
+
+    LinkSettings settings() {
+        return settings;
+    }
+
+    SimCluster cluster() {
+        return cluster;
+    }
+
+    SimNemesis nemesis() {
+        return nemesis;
+    }
+
+    @Override
+    public String toString() {
+        return id.toString();
+    }
+}

@@ -1,0 +1,139 @@
+package io.trivet.simulation.mutant;
+
+import static io.trivet.simulation.mutant.SourcePatch.in;
+
+import io.trivet.simulation.scenario.Scenario;
+import java.util.List;
+
+/** Bugs that make linked sites lose, revive or misorder writes. The ids name rules in docs/internals/sites.md. */
+final class SiteMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "L1: the last writer wins",
+                    in("SharedRow")
+                            .replace(
+                                    "Stream.concat(own, unseen)",
+                                    "Stream.concat(own, unseen).max(Version.ORDER).stream()")),
+            Mutant.of(
+                    "L2: a write counts from the key's own clock",
+                    in("SharedKey")
+                            .replace(
+                                    "replace(read(before), count,",
+                                    "replace(read(before), prefix.home().isPresent() ? count : read(before).clock().count(partition.self()) + 1,")),
+            Mutant.of(
+                    "L2: a new row inherits a clock",
+                    in("SharedKey")
+                            .replace(
+                                    "? SharedRow.NONE :",
+                                    "? new SharedRow(partition.plan().sites().keySet().stream().map(site -> VectorClock.NONE.raise(site, state.fencingNumber())).reduce(VectorClock.NONE, VectorClock::merge), VectorClock.NONE, List.of()) :")),
+            Mutant.of(
+                    "L3: a touch makes no new version",
+                    in("WriteBatchApplier")
+                            .replace(
+                                    "Bytes versions = shared.isEmpty() ? Bytes.EMPTY",
+                                    "Bytes versions = shared.isEmpty() || etag.equals(state.etag()) ? state.clock().shared()")),
+            Mutant.of(
+                    "L3: an expiry removes all versions",
+                    in("SharedKey")
+                            .replace(
+                                    "mayExpire && version.isExpired(wallClockMillis)",
+                                    "mayExpire && row.versions().stream().anyMatch(any -> any.isExpired(wallClockMillis))")),
+            Mutant.of("L4: a merge always stores a row", in("SharedKey").replace("merged.equals(own)", "false")),
+            Mutant.of(
+                    "L4: a merge stores no tombstone for an absent key",
+                    in("SharedKey")
+                            .replace(
+                                    "merged.equals(own)",
+                                    "merged.equals(own) || own.equals(SharedRow.NONE) && theirs.versions().isEmpty()")),
+            Mutant.of(
+                    "L5: a site sends only the rows that it has written",
+                    in("FeedReader")
+                            .replace("!shared.equals(SharedRow.NONE)", "shared.clock().count(sharing.self()) > 0")),
+            Mutant.of(
+                    "L6: a replaced leader answers",
+                    Scenario.FEED_OF_REPLACED_LEADER,
+                    in("LaneFeeds").replace("leader.confirmLeadership()", "Future.succeededFuture()")),
+            Mutant.of("L6: an unverified leader answers", in("LaneFeeds").remove("&& leader.isVerified()")),
+            Mutant.of(
+                    "L6: a scan misses the keys that only the cache has",
+                    Scenario.SHARED_ROW_ONLY_IN_CACHE,
+                    in("FeedReader").remove("stored = leader.cache().storeAllLocally();")),
+            Mutant.of(
+                    "L6: a scan skips the cursor's own ballot",
+                    in("FeedReader").replace("!stored.stamp().ballot().isBelow(", "stored.stamp().ballot().isAbove(")),
+            Mutant.of(
+                    "L6: a log hides that it has overflowed",
+                    in("ChangeLog").remove("&& cursor.sequence() >= evicted")),
+            Mutant.of(
+                    "L6: the cursor is stored before the rows are merged",
+                    in("SiteLink")
+                            .replace(
+                                    "return mergeAll(response)",
+                                    "mergeAll(response); return Future.succeededFuture()")),
+            Mutant.of(
+                    "L6: an incomplete page ends a round",
+                    in("LinkProgress")
+                            .replace("page.complete() ? response.round() : before.round", "response.round()")),
+            Mutant.of(
+                    "L6: a new prefix keeps the cursors",
+                    in("LinkProgress").replace("plan.hasPrefixAfter(planVersion)", "false")),
+            Mutant.of(
+                    "L7: a tombstone is purged by its age",
+                    in("TombstonePurge").replace("!key.mayPurge(tombstone)", "false")),
+            Mutant.of(
+                    "L7: a receipt counts before its round is complete",
+                    in("SiteLink").replace("progress.roundUnderPlan() >= report.round", "true")),
+            Mutant.of(
+                    "L8: pages from before a purge are merged",
+                    Scenario.LATE_PAGE,
+                    in("SharedKey").replace("pulled.round() >= partition.receiptOf(pulled.source()).round()", "true")),
+            Mutant.of(
+                    "L9: a source answers under another plan",
+                    in("LaneFeeds").replace("sharing -> sharing.planHash() == planHash", "sharing -> true")),
+            Mutant.of(
+                    "L9: pages of an earlier plan are merged",
+                    in("SharedKey").replace("pulled.planHash() == partition.planHash()", "true")),
+            Mutant.of(
+                    "L10: a restored site keeps its id",
+                    in("SitePlan")
+                            .replace(
+                                    "known = siteOf(cluster)",
+                                    "known = sites.keySet().stream().filter(id -> id.name().equals(name)).findAny()")),
+            Mutant.of(
+                    "L11: a new home writes at once",
+                    in("SharedKey").remove("&& partition.homeUpTo() >= prefix.homeSince()")),
+            Mutant.of(
+                    "L11: rounds under an earlier plan suffice for a new home",
+                    in("PartitionSharing")
+                            .replace(
+                                    "homeUpTo, new TreeMap<>())",
+                                    "homeUpTo, present.map(PartitionSharing::receipts).orElse(new TreeMap<>()))")),
+            Mutant.of(
+                    "L11: a round does not wait for the writes under the previous plan",
+                    Scenario.WRITE_UNDER_PREVIOUS_PLAN,
+                    in("LaneFeeds").remove("planIsNew ||")),
+            Mutant.of(
+                    "L11: a round does not wait for intents",
+                    Scenario.COMMITTED_INTENT_IN_ROUND,
+                    in("FeedReader")
+                            .replace(
+                                    "awaitIntent(key).compose(ended -> chosenRow(key))",
+                                    "Future.succeededFuture(row)")),
+            Mutant.of("L11: a condition holds on a copy", in("IntentApplier").replace("!batch.isAtHome()", "false")),
+            Mutant.of(
+                    "L12: other sites expire the keys of a home",
+                    in("SharedKey").replace("prefix.home().isEmpty() || isAtHome()", "true")),
+            Mutant.of(
+                    "L12: a new home continues with its own fencing numbers",
+                    in("SharedKey").replace("isAtHome() ? firstNumberOf(prefix.homeSince()) : 0", "0")),
+            Mutant.of(
+                    "L13: a request does not wait for its token",
+                    in("CausalRequest").replace("await(token.site, token.round)", "Future.<Void>succeededFuture()")),
+            Mutant.of(
+                    "L13: a token names the current round", in("CausalRequest").replace("round + 1", "round")),
+            Mutant.of(
+                    "L14: a read does not wait for the row's causes",
+                    in("CausalRequest").replace("plan.hasRemoved(round.getKey())", "true")));
+
+    private SiteMutants() {}
+}

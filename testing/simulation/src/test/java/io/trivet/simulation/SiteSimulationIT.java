@@ -1,0 +1,33 @@
+package io.trivet.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.cluster.RunResult;
+import io.trivet.simulation.cluster.Simulation;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests that linked sites keep their rules despite faults, and that the runs reach the cases that matter. */
+final class SiteSimulationIT {
+    private static final int SEEDS = 20;
+
+    @Test
+    void linkedSitesKeepTheirRules() {
+        RunCounters total = new RunCounters();
+        for (long seed = 0; seed < SEEDS; seed++) {
+            RunResult result = Simulation.run(seed, RunOptions.DEFAULT.withSites());
+            assertEquals(Optional.empty(), result.violation(), "seed " + seed);
+            total.add(result.counters());
+        }
+        assertTrue(
+                total.conflicts > 0
+                        && total.purges > 0
+                        && total.plans > SEEDS
+                        && total.sessionMoves > 0
+                        && total.homeWrites > 0,
+                total::toString);
+    }
+}
