@@ -5,21 +5,26 @@ import io.trivet.core.topology.RoundTrips;
 import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Measures the {@link RoundTrips} to the workers of other zones, also while the cluster is idle. It takes the fastest
- * of the recent pings, because that ping has waited least for a busy node.
+ * of the recent pings to a zone, because that ping has waited least for a busy node.
  */
 final class RoundTripMeter {
     static final long INTERVAL_MILLIS = 1_000;
-    static final int SAMPLES = 10;
+    static final int SAMPLES = 30;
+
+    /** The first pings of a new process are slow, however near it is. */
+    static final int MIN_SAMPLES = 3;
 
     /** The fixed timeouts already cover the round trips within a region. */
     private static final long CLOSE_MILLIS = 5;
@@ -28,7 +33,9 @@ final class RoundTripMeter {
     private final Scheduler scheduler;
     private final Function<NodeInfo, Future<?>> ping;
     private final Supplier<Optional<Heartbeat>> ownHeartbeat;
-    private final Map<Integer, Deque<Long>> samples = new HashMap<>();
+    private final Map<String, Deque<Long>> samples = new HashMap<>();
+
+    private int turn;
 
     RoundTripMeter(
             NodeList nodeList,
@@ -46,21 +53,22 @@ final class RoundTripMeter {
         ownHeartbeat.get().ifPresent(own -> measureOutside(own.node().zone()));
     }
 
-    private void measureOutside(String zone) {
-        samples.keySet().removeIf(worker -> nodeList.snapshot().worker(worker).isEmpty());
+    private void measureOutside(String ownZone) {
         Map<Integer, Long> distant = new HashMap<>();
-        for (NodeInfo node : nodeList.liveNodes()) {
-            Heartbeat.Node described = node.heartbeat().node();
-            if (described.number().isPresent() && !described.zone().equals(zone)) {
-                int worker = described.number().getAsInt();
-                Deque<Long> recent = samples.computeIfAbsent(worker, first -> new ArrayDeque<>());
-                recent.stream()
-                        .min(Comparator.naturalOrder())
-                        .filter(millis -> millis >= CLOSE_MILLIS)
-                        .ifPresent(millis -> distant.put(worker, Math.min(RoundTrips.MAX_MILLIS, millis)));
-                measure(node, recent);
+        Map<String, List<NodeInfo>> zones = nodeList.liveNodes().stream()
+                .filter(node -> node.heartbeat().node().number().isPresent())
+                .collect(Collectors.groupingBy(node -> node.heartbeat().node().zone()));
+        zones.remove(ownZone);
+        turn++;
+        zones.forEach((zone, workers) -> {
+            Deque<Long> recent = samples.computeIfAbsent(zone, first -> new ArrayDeque<>());
+            long millis = recent.size() < MIN_SAMPLES ? 0 : Math.min(RoundTrips.MAX_MILLIS, Collections.min(recent));
+            if (millis >= CLOSE_MILLIS) {
+                workers.forEach(
+                        worker -> distant.put(worker.heartbeat().node().number().getAsInt(), millis));
             }
-        }
+            measure(workers.get(Math.floorMod(turn, workers.size())), recent);
+        });
         nodeList.setRoundTrips(new RoundTrips(distant));
     }
 

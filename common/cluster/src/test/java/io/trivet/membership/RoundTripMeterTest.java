@@ -33,20 +33,20 @@ class RoundTripMeterTest {
     @Test
     void followsALastingChangeButNotABusyMoment() {
         start(MembershipSamples.controllerInOtherZone(here));
-        assertEquals(80, millisAfter(3));
+        assertEquals(80, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
 
         pingMillis = 900;
         assertEquals(80, millisAfter(RoundTripMeter.SAMPLES / 2));
         assertEquals(RoundTrips.MAX_MILLIS, millisAfter(RoundTripMeter.SAMPLES));
 
         pingMillis = 2;
-        assertEquals(0, millisAfter(3));
+        assertEquals(0, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
     }
 
     @Test
     void leavesOutASilentWorker() {
         start(MembershipSamples.controllerInOtherZone(here));
-        assertEquals(80, millisAfter(3));
+        assertEquals(80, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
         worker.freeze(60_000);
         assertEquals(0, millisAfter(4));
     }
@@ -54,6 +54,6 @@ class RoundTripMeterTest {
     @Test
     void leavesOutTheOwnZone() {
         start(MembershipSamples.controller(here, "c1", 0));
-        assertEquals(0, millisAfter(3));
+        assertEquals(0, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
     }
 }

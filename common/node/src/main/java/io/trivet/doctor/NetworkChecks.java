@@ -66,7 +66,7 @@ record NetworkChecks(Examination found) {
                         "Round trips are slow from " + slow + ".",
                         "Every read and write waits for a round trip between replicas.",
                         "Check whether these nodes are overloaded."
-                                + " If they are in different regions, give each region its own ZONE.")));
+                                + " Regions need their own ZONE, and may be up to 400 ms apart.")));
         LongSummaryStatistics micros =
                 all.stream().mapToLong(NetworkChecks::micros).summaryStatistics();
         return CheckResult.of(

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("ebb3be1e4f8cc1ad", digest("--seeds", "100"));
+        assertEquals("bf91a43c506a1623", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("415c74bc02466b3a", digest("--seeds", "30", "--watch"));
+        assertEquals("31f7a80c3f4b6756", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("21d64cd679f4834f", digest("--seeds", "15", "--transactions"));
+        assertEquals("92fff955fd4c23a9", digest("--seeds", "15", "--transactions"));
     }
 }

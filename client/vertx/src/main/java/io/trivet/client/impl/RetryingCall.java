@@ -293,10 +293,8 @@ final class RetryingCall<T> {
     }
 
     /** A node gets only part of the time, because it may be cut off from a cluster that works. */
-    private long nodeTimeoutMillis(long leftMillis) {
-        long share = request.kind == NodeRequest.Kind.SLOW
-                ? leftMillis * 2 / 3
-                : 10 * client.times().patienceMillis() * attempts;
+    private long nodeTimeoutMillis(RemoteNode node, long leftMillis) {
+        long share = request.kind == NodeRequest.Kind.SLOW ? leftMillis * 2 / 3 : 10 * node.patienceMillis() * attempts;
         return Math.max(
                 MIN_NODE_TIMEOUT_MILLIS,
                 Math.min(Math.min(share, MAX_NODE_TIMEOUT_MILLIS), leftMillis - RESPONSE_MILLIS));
@@ -321,7 +319,7 @@ final class RetryingCall<T> {
 
         private RequestOptions head() {
             sentAt = ResponseTimes.now();
-            long timeout = nodeTimeoutMillis(deadline - sentAt);
+            long timeout = nodeTimeoutMillis(node, deadline - sentAt);
             dueAt = Math.max(sentAt, waitUntil) + timeout;
             RequestOptions head = request.head(timeout, Math.max(MIN_NODE_TIMEOUT_MILLIS, waitUntil - sentAt));
             String key = request.certainty.key(client.keys());

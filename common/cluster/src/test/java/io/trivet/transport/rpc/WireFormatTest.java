@@ -20,7 +20,7 @@ class WireFormatTest {
     @Test
     void batchesKeepTheirBytes() {
         assertHash(
-                "2b46df9688e6fd83",
+                "17ccdb91b6ace744",
                 Stream.generate(() -> MessageBatchCodecTest.encode(samples.batch(8)))
                         .limit(1_000));
     }

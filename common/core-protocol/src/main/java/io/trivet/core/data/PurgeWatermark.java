@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
  * @param fencingFloor every write gets a fencing number above it. A restore raises it. It is stored in the row's
  *     version field.
- * @param sites what the partition knows about linked sites; stored as the row's value, and empty without a plan
+ * @param sites the plan and the receipts of a linked site; stored as the row's value, and empty without a plan
  */
 public record PurgeWatermark(
         OperationId newestId, long fencingNumber, RowStamp highestStamp, long fencingFloor, Bytes sites) {

@@ -95,11 +95,14 @@ public final class CausalRequest {
         if (site.equals(self)) {
             return Future.succeededFuture();
         }
-        return records.progress(site).compose(stored -> {
+        return records.progress(site, self).compose(stored -> {
             if (stored.value().round() >= round) {
                 return Future.succeededFuture();
             }
-            LinkException.require(scheduler.nowMillis() < deadline, "this site lacks writes of the site " + site);
+            LinkException.require(
+                    scheduler.nowMillis() < deadline,
+                    "this site lacks writes of the site " + site
+                            + (plan.hasRemoved(site) ? ", which was removed" : ""));
             return scheduler.delay(pauseMillis).compose(elapsed -> await(site, round));
         });
     }

@@ -47,7 +47,7 @@ final class ChangeLog implements WriteObservers.Observer {
 
     /** Whether the log has every change after the cursor. */
     boolean covers(FeedCursor cursor) {
-        return cursor.log().equals(name) && cursor.sequence() >= evicted;
+        return cursor.log().equals(name) && cursor.sequence() >= evicted && cursor.sequence() <= newest;
     }
 
     /** Returns a cursor at the end of this log. Its scan finds all earlier changes. */

@@ -6,9 +6,9 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.sites.SiteId;
 import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -17,23 +17,33 @@ import java.util.stream.IntStream;
 public final class PullSource {
     private final SiteRecords records;
     private final LinkTransport transport;
-    private final int partitions;
+    private final SiteLinks.LocalSite site;
     private final LinkSettings settings;
 
-    /** @param cursors one for each partition of the source, or none at the start */
-    public record Request(int planVersion, long planHash, SiteId target, List<FeedCursor> cursors) {}
+    /**
+     * @param cluster the identity that the plan gives the source
+     * @param cursors one for each partition of the source, or none at the start
+     */
+    public record Request(
+            int planVersion, long planHash, SiteId source, String cluster, SiteId target, List<FeedCursor> cursors) {}
 
     /**
      * @param received for each partition of the target, the ballot below which the source has all rows. It is empty if
      *     the source has pulled nothing under this plan.
      * @param pages lacks the partitions that are unavailable, or for which there was no room
+     * @param failure why a partition is unavailable
      */
-    public record Response(long round, List<Ballot> received, int partitions, SortedMap<Integer, FeedPage> pages) {}
+    public record Response(
+            long round,
+            List<Ballot> received,
+            int partitions,
+            SortedMap<Integer, FeedPage> pages,
+            Optional<String> failure) {}
 
-    public PullSource(SiteRecords records, LinkTransport transport, int partitions, LinkSettings settings) {
+    public PullSource(SiteRecords records, LinkTransport transport, SiteLinks.LocalSite site, LinkSettings settings) {
         this.records = records;
         this.transport = transport;
-        this.partitions = partitions;
+        this.site = site;
         this.settings = settings;
     }
 
@@ -42,11 +52,12 @@ public final class PullSource {
      * reports (L7), and after the round has begun (L13).
      */
     public Future<Response> pull(Request request) {
-        return records.progress(request.target)
+        if (!request.cluster.equals(site.cluster())) {
+            return Future.failedFuture(new LinkException("this cluster was restored or recovered, or is another site"));
+        }
+        return records.progress(request.target, request.source)
                 .map(stored -> received(stored.value(), request))
-                .compose(received -> records.beginRound()
-                        .compose(round -> readPages(request, round)
-                                .map(pages -> new Response(round, received, partitions, pages))));
+                .compose(received -> records.beginRound().compose(round -> new Round(request, round).read(received)));
     }
 
     private static List<Ballot> received(LinkProgress progress, Request request) {
@@ -55,30 +66,48 @@ public final class PullSource {
                 : List.of();
     }
 
-    /** Each round begins with another partition, so that a full response does not starve the last ones. */
-    private Future<SortedMap<Integer, FeedPage>> readPages(Request request, long round) {
-        List<Integer> order =
-                new ArrayList<>(IntStream.range(0, partitions).boxed().toList());
-        Collections.rotate(order, (int)
-                Math.floorMod(KeyHash.hash(Bytes.utf8("" + round).array()), (long) partitions));
-        SortedMap<Integer, FeedPage> pages = new TreeMap<>();
-        long[] bytes = {0};
-        return FutureSequence.forEachInBatches(
-                        order,
-                        partition -> bytes[0] >= settings.pullBytes()
-                                ? Future.succeededFuture()
-                                : readPage(request, partition)
-                                        .onSuccess(page -> {
-                                            pages.put(partition, page);
-                                            bytes[0] += page.estimatedBytes();
-                                        })
-                                        .<Void>mapEmpty()
-                                        .otherwiseEmpty())
-                .map(pages);
-    }
+    /** Collects the pages of one response. */
+    private final class Round {
+        private final Request request;
+        private final long number;
+        private final SortedMap<Integer, FeedPage> pages = new TreeMap<>();
 
-    private Future<FeedPage> readPage(Request request, int partition) {
-        FeedCursor cursor = partition < request.cursors.size() ? request.cursors.get(partition) : FeedCursor.START;
-        return transport.send(new FeedRequest.Read(partition, request.planHash, cursor));
+        private Optional<String> failure = Optional.empty();
+        private long bytes;
+
+        Round(Request request, long number) {
+            this.request = request;
+            this.number = number;
+        }
+
+        /** Each round has another order, so that full responses do not starve the last partitions. */
+        Future<Response> read(List<Ballot> received) {
+            List<Integer> order = IntStream.range(0, site.partitions())
+                    .boxed()
+                    .sorted(Comparator.comparingLong(partition ->
+                            KeyHash.hash(Bytes.utf8(number + "/" + partition).array())))
+                    .toList();
+            return FutureSequence.forEachInBatches(order, this::readPage)
+                    .map(all -> new Response(number, received, site.partitions(), pages, failure));
+        }
+
+        private Future<Void> readPage(int partition) {
+            if (bytes >= settings.pullBytes()) {
+                return Future.succeededFuture();
+            }
+            FeedCursor cursor = partition < request.cursors.size() ? request.cursors.get(partition) : FeedCursor.START;
+            return transport
+                    .send(new FeedRequest.Read(partition, request.planHash, cursor))
+                    .transform(page -> {
+                        if (page.succeeded()) {
+                            pages.put(partition, page.result());
+                            bytes += page.result().estimatedBytes();
+                        } else {
+                            failure = Optional.of("partition " + partition + ": "
+                                    + page.cause().getMessage());
+                        }
+                        return Future.succeededFuture();
+                    });
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.trivet.core.link;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.sites.PartitionSharing;
 import io.trivet.core.sites.PulledRow;
 import io.trivet.core.sites.SharedRow;
@@ -33,7 +34,7 @@ final class SiteLink {
 
     private Optional<Report> waiting = Optional.empty();
 
-    /** What the source had received before a round. It counts only once that round is complete here (L7). */
+    /** The rows that the source had received before a round. They count only once that round is complete here (L7). */
     private record Report(long round, List<Ballot> received) {}
 
     SiteLink(SiteRecords records, LinkTransport transport, SitePlan plan, SiteId self, SiteId source, int partitions) {
@@ -48,20 +49,38 @@ final class SiteLink {
 
     /** Runs one pull, and returns whether the source has more rows waiting. */
     Future<Boolean> pull() {
-        return records.progress(source).compose(stored -> {
+        return records.progress(source, self).compose(stored -> {
             LinkProgress before = stored.value().under(plan);
+            PullSource.Request request = new PullSource.Request(
+                    plan.version(), planHash, source, plan.sites().get(source), self, before.cursors());
             return transport
-                    .pull(source, new PullSource.Request(plan.version(), planHash, self, before.cursors()))
-                    .compose(response -> {
-                        LinkException.require(response.round() > before.round(), "the other site has lost data");
-                        LinkException.require(!response.pages().isEmpty(), "the other site is not ready for this plan");
-                        LinkProgress after = before.after(response);
-                        return mergeAll(response)
-                                .compose(merged -> records.storeProgress(source, after, stored.unchanged()))
-                                .compose(done -> acknowledge(response, after))
-                                .map(response.pages().values().stream().anyMatch(page -> !page.complete()));
-                    });
+                    .pull(source, request)
+                    .compose(response ->
+                            store(response, before, stored.unchanged()).map(done -> hasMore(response)));
         });
+    }
+
+    private Future<Void> store(PullSource.Response response, LinkProgress before, Precondition unchanged) {
+        LinkException.require(response.round() > before.round(), "the site " + source + " has lost data");
+        if (response.pages().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        LinkProgress after = before.after(response);
+        return mergeAll(response)
+                .compose(merged -> records.storeProgress(source, self, after, unchanged))
+                .compose(stored -> acknowledge(response, after));
+    }
+
+    /** An unavailable partition counts as a failure only when the others have nothing more to send. */
+    private boolean hasMore(PullSource.Response response) {
+        boolean more = response.pages().values().stream().anyMatch(page -> !page.complete());
+        if (!more && response.failure().isPresent()) {
+            throw new LinkException(
+                    "the site " + source + " cannot read " + response.failure().get());
+        }
+        return more
+                || response.pages().size() < response.partitions()
+                        && response.failure().isEmpty();
     }
 
     private Future<Void> mergeAll(PullSource.Response response) {
@@ -92,7 +111,6 @@ final class SiteLink {
         return transport
                 .send(new FeedRequest.Acknowledge(partition, planHash, source, receipt))
                 .onSuccess(done -> acknowledged.put(partition, ballot))
-                .<Void>mapEmpty()
-                .otherwiseEmpty();
+                .mapEmpty();
     }
 }

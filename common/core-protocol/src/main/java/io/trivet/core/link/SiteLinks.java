@@ -26,7 +26,7 @@ public final class SiteLinks {
     /** @param cluster the identity by which a plan names this cluster */
     public record LocalSite(String cluster, int partitions) {}
 
-    /** @param onFailure hears why a step has failed. The step is repeated after a pause. */
+    /** @param onFailure gets the cause of each failed step. The step is repeated after a pause. */
     public SiteLinks(
             SiteRecords records,
             LinkTransport transport,

@@ -50,7 +50,9 @@ public final class SiteRecords {
             if (stored.value.equals(plan)) {
                 return Future.succeededFuture();
             }
-            LinkException.require(stored.value.version() < plan.version(), "the site already has a later plan");
+            LinkException.require(
+                    stored.value.version() < plan.version(),
+                    "the site already has another plan of this or a later version");
             return replace(PLAN, SiteCodec.encode(plan), stored.unchanged);
         });
     }
@@ -65,17 +67,18 @@ public final class SiteRecords {
                 .map(WriteReply::counter);
     }
 
-    Future<Stored<LinkProgress>> progress(SiteId source) {
-        return read(linkKey(source), bytes -> SiteCodec.decode(bytes, LinkProgress::read), LinkProgress.NONE);
+    Future<Stored<LinkProgress>> progress(SiteId source, SiteId self) {
+        return read(linkKey(source, self), bytes -> SiteCodec.decode(bytes, LinkProgress::read), LinkProgress.NONE);
     }
 
     /** Fails if another node has stored its progress meanwhile. The round could otherwise fall. */
-    Future<Void> storeProgress(SiteId source, LinkProgress progress, Precondition unchanged) {
-        return replace(linkKey(source), SiteCodec.encode(progress, (out, value) -> value.write(out)), unchanged);
+    Future<Void> storeProgress(SiteId source, SiteId self, LinkProgress progress, Precondition unchanged) {
+        return replace(linkKey(source, self), SiteCodec.encode(progress, (out, value) -> value.write(out)), unchanged);
     }
 
-    public static Bytes linkKey(SiteId source) {
-        return key("link/" + source);
+    /** A site that joins again must not trust the progress of its earlier life (L10). */
+    public static Bytes linkKey(SiteId source, SiteId self) {
+        return key("link/" + source + "/" + self);
     }
 
     /** Fails unless the row is now part of the key's state. */

@@ -150,8 +150,8 @@ public final class OutcomeMapper {
     public static ProblemException notAtHome() {
         return new ProblemException(
                 ProblemType.NOT_AT_HOME,
-                "Linked sites share this key, and this site is not its home. Nothing was changed."
-                        + " Send the request to the home of the key's prefix.");
+                "Linked sites share this key, and only its home site can run this request. Nothing was changed."
+                        + " Send the request to the home, or use a prefix that has one.");
     }
 
     public static ProblemException notALock() {

@@ -104,7 +104,8 @@ final class SharedRowCheck {
             onRoundBegun(site, Long.parseLong(value(row).text()));
         } else if (key.startsWith(SitePlan.RESERVED) && !row.isTombstone()) {
             run.allSites().stream()
-                    .filter(source -> SiteRecords.linkKey(source.id()).equals(key))
+                    .filter(source ->
+                            SiteRecords.linkKey(source.id(), site.id()).equals(key))
                     .forEach(source -> onProgress(site, source, key, SiteCodec.decode(value(row), LinkProgress::read)));
         } else if (row.stamp().isAbove(held(site, key).stamp)) {
             held(site, key).stamp = row.stamp();

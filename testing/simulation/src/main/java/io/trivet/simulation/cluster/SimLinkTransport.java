@@ -78,7 +78,7 @@ final class SimLinkTransport implements LinkTransport {
             PullSource pulls = new PullSource(
                     new SiteRecords(answering.gateway()),
                     new SimLinkTransport(run, source, answering),
-                    source.cluster().profile().shape().partitions(),
+                    source.local(),
                     source.settings());
             answering
                     .time()

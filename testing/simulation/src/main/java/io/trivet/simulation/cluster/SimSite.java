@@ -10,7 +10,7 @@ import io.trivet.core.sites.SitePlan;
 import java.util.List;
 import java.util.Optional;
 
-/** One of several linked sites: a simulated cluster with its own faults, whose gateways run the real {@link SiteLinks}. */
+/** A linked site: a simulated cluster with its own faults, whose gateways run the real {@link SiteLinks}. */
 final class SimSite {
     static final int MAX_CLOCK_OFFSET = 400;
 
@@ -64,7 +64,7 @@ final class SimSite {
                 new SiteRecords(gateway.gateway()),
                 new SimLinkTransport(run, this, gateway),
                 gateway.time(),
-                new SiteLinks.LocalSite(identity, cluster.profile().shape().partitions()),
+                local(),
                 settings,
                 this::onFailure);
         gateway.time().schedule(1, links::start);
@@ -132,6 +132,10 @@ final class SimSite {
 
     String identity() {
         return identity;
+    }
+
+    SiteLinks.LocalSite local() {
+        return new SiteLinks.LocalSite(identity, cluster.profile().shape().partitions());
     }
 
     SitePlan plan() {

@@ -4,7 +4,7 @@ import io.trivet.fixture.VirtualTime;
 import java.util.Optional;
 
 /**
- * The things that all clusters of a run share, and the place of one cluster among them.
+ * The clock, trace and counters that all clusters of a run share, and the place of one cluster among them.
  *
  * @param site present if the cluster is one of several linked sites
  * @param clockOffset how far the wall clocks of this cluster are ahead

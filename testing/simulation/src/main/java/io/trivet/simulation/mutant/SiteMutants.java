@@ -19,19 +19,23 @@ final class SiteMutants {
                     in("SharedKey")
                             .replace(
                                     "replace(read(before), count,",
-                                    "replace(read(before), prefix.home().isPresent() ? count : read(before).clock().count(partition.self()) + 1,")),
+                                    "replace(read(before), prefix.home().isPresent() ? count : read(before)"
+                                            + ".clock().count(partition.self()) + 1,")),
             Mutant.of(
                     "L2: a new row inherits a clock",
                     in("SharedKey")
                             .replace(
                                     "? SharedRow.NONE :",
-                                    "? new SharedRow(partition.plan().sites().keySet().stream().map(site -> VectorClock.NONE.raise(site, state.fencingNumber())).reduce(VectorClock.NONE, VectorClock::merge), VectorClock.NONE, List.of()) :")),
+                                    "? new SharedRow(partition.plan().sites().keySet().stream().map(site ->"
+                                            + " VectorClock.NONE.raise(site, state.fencingNumber()))"
+                                            + ".reduce(VectorClock.NONE, VectorClock::merge), VectorClock.NONE, List.of()) :")),
             Mutant.of(
                     "L3: a touch makes no new version",
                     in("WriteBatchApplier")
                             .replace(
                                     "Bytes versions = shared.isEmpty() ? Bytes.EMPTY",
-                                    "Bytes versions = shared.isEmpty() || etag.equals(state.etag()) ? state.clock().shared()")),
+                                    "Bytes versions = shared.isEmpty() || etag.equals(state.etag()) ?"
+                                            + " state.clock().shared()")),
             Mutant.of(
                     "L3: an expiry removes all versions",
                     in("SharedKey")

@@ -53,6 +53,10 @@ public final class IntentApplier {
 
     /** The key must have no intent that {@link #blocks} this operation. */
     public OperationOutcome apply(Operation operation, TransactionStep step) {
+        // A failed condition would tell the holder of a lock that it has lost it.
+        if (!endsIntent(operation) && batch.state().intent().isEmpty() && batch.isBecomingHome()) {
+            return OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED);
+        }
         if (step instanceof WriteIntent claim) {
             return writeIntent(operation, claim);
         }

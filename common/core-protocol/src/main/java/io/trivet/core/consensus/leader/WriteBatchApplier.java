@@ -65,6 +65,10 @@ public final class WriteBatchApplier {
         return shared.map(SharedKey::isAtHome).orElse(true);
     }
 
+    boolean isBecomingHome() {
+        return shared.filter(SharedKey::isBecomingHome).isPresent();
+    }
+
     /** Deletes an expired value. Call this before applying any operation. */
     public void expireIfDue() {
         if (shared.isPresent()) {
@@ -89,7 +93,7 @@ public final class WriteBatchApplier {
             causalRound = causal.round();
         }
         if (shared.isPresent() && !shared.get().allows(action, operation.precondition(), tentative)) {
-            return shared.get().isBecomingHome()
+            return isBecomingHome()
                     ? OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED)
                     : decline(operation, mayBeDuplicate, Kind.NOT_AT_HOME);
         }
