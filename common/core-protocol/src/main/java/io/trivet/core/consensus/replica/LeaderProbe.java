@@ -16,6 +16,9 @@ final class LeaderProbe {
     /** Multiplies the timeout for a leader that has answered the first probe. */
     private static final int BUSY_LEADER_FACTOR = 5;
 
+    /** After a burst of writes, the answer of a distant leader waits until TCP has widened its window. */
+    private static final int BURST_ROUND_TRIPS = 2;
+
     private final ReplicaEnvironment env;
     private final int partition;
     private final int leader;
@@ -33,7 +36,8 @@ final class LeaderProbe {
         if (env.client().isUnreachable(leader)) {
             return Future.succeededFuture(false);
         }
-        long timeoutMillis = env.probeTimeoutMillis();
+        long timeoutMillis = env.probeTimeoutMillis()
+                + BURST_ROUND_TRIPS * env.client().roundTrips().millisTo(leader);
         probe(false).onSuccess(leads -> {
             responsive = leads;
             if (!leads) {
