@@ -51,7 +51,8 @@ class CallOutcomeIT extends ScriptedClientFixture {
         "504 outcome-unknown, 400 idempotency-key-too-old, OutcomeUnknownException",
         "disconnect, 400 idempotency-key-from-the-future, OutcomeUnknownException",
         "disconnect, 412 precondition-failed, ConditionFailedException",
-        "504 outcome-unknown, 409 not-a-number, NotDoneException"
+        "504 outcome-unknown, 409 not-a-number, NotDoneException",
+        "504 outcome-unknown, 422 idempotency-key-reused, NotDoneException"
     })
     void theOutcomeDependsOnAllAttempts(String first, String second, String outcome) {
         ScriptedNode node = node(answer(first), answer(second));

@@ -194,6 +194,13 @@ class TransactionEndpointTest {
         assertDetail(detail, response);
     }
 
+    @Test
+    void anUnfinishedBodyIsExplainedWithoutInternalsOfTheParser() {
+        RawHttpResponse response =
+                SERVER.call("POST", "/v1/txn", "{\"operations\": [").is(400);
+        assertDetail("expected close marker for Array (line 1", response);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'op':'delete','key':'n'}                | may write the key 'n' only once

@@ -72,7 +72,8 @@ record Problem(int status, String type, String detail, JsonObject fields) {
         return isConditionFailure()
                 || type.equals("no-such-key")
                 || type.equals("not-a-number")
-                || type.equals("limit-exceeded");
+                || type.equals("limit-exceeded")
+                || type.equals("idempotency-key-reused");
     }
 
     private boolean isConditionFailure() {

@@ -48,8 +48,8 @@ public final class PullSource {
     }
 
     /**
-     * The order matters. All rows of this round and of later rounds must be read after the source has received what it
-     * reports (L7), and after the round has begun (L13).
+     * The order matters. No round from this one on may read rows before the source has received what it reports (L7).
+     * A round must also begin before it reads rows (L13).
      */
     public Future<Response> pull(Request request) {
         if (!request.cluster.equals(site.cluster())) {

@@ -70,8 +70,9 @@ public final class JsonReader {
             }
             return value;
         } catch (JsonProcessingException invalid) {
-            throw malformed("The request body is not valid JSON: " + invalid.getOriginalMessage() + " ("
-                    + location(invalid) + ").");
+            // Some messages end with a second position, which names internals of the parser.
+            String reason = invalid.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", "");
+            throw malformed("The request body is not valid JSON: " + reason + " (" + location(invalid) + ").");
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -28,7 +28,8 @@ final class SiteMutants {
                                     "? SharedRow.NONE :",
                                     "? new SharedRow(partition.plan().sites().keySet().stream().map(site ->"
                                             + " VectorClock.NONE.raise(site, state.fencingNumber()))"
-                                            + ".reduce(VectorClock.NONE, VectorClock::merge), VectorClock.NONE, List.of()) :")),
+                                            + ".reduce(VectorClock.NONE, VectorClock::merge),"
+                                            + " VectorClock.NONE, List.of()) :")),
             Mutant.of(
                     "L3: a touch makes no new version",
                     in("WriteBatchApplier")
@@ -41,7 +42,8 @@ final class SiteMutants {
                     in("SharedKey")
                             .replace(
                                     "mayExpire && version.isExpired(wallClockMillis)",
-                                    "mayExpire && row.versions().stream().anyMatch(any -> any.isExpired(wallClockMillis))")),
+                                    "mayExpire && row.versions().stream()"
+                                            + ".anyMatch(any -> any.isExpired(wallClockMillis))")),
             Mutant.of("L4: a merge always stores a row", in("SharedKey").replace("merged.equals(own)", "false")),
             Mutant.of(
                     "L4: a merge stores no tombstone for an absent key",
