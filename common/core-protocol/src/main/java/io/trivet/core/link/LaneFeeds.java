@@ -28,7 +28,8 @@ public final class LaneFeeds {
 
     /** Fails if this worker cannot serve the request now. */
     public Future<FeedPage> handle(FeedRequest request) {
-        Optional<Leader> found = replicas.get().flatMap(lane -> lane.activeLeader(request.partition()));
+        Optional<LaneReplicas> lane = replicas.get();
+        Optional<Leader> found = lane.flatMap(open -> open.activeLeader(request.partition()));
         if (found.isEmpty()) {
             feeds.remove(request.partition());
             return Future.failedFuture(new LinkException("this worker does not lead the partition"));
@@ -48,8 +49,8 @@ public final class LaneFeeds {
         }
         FeedRequest.Read read = (FeedRequest.Read) request;
         return sharing(leader, read.planHash())
-                .compose(sharing ->
-                        renewIfDue(leader, sharing, read.partition()).compose(renewed -> read(leader, sharing, read)));
+                .compose(sharing -> renewIfDue(leader, sharing, read.partition())
+                        .compose(renewed -> read(lane.get(), leader, sharing, read)));
     }
 
     private static Future<FeedPage> update(
@@ -78,11 +79,11 @@ public final class LaneFeeds {
         return planIsNew || aged.isPresent() ? leader.renewBallot() : Future.succeededFuture();
     }
 
-    private Future<FeedPage> read(Leader leader, PartitionSharing sharing, FeedRequest.Read read) {
+    private Future<FeedPage> read(LaneReplicas lane, Leader leader, PartitionSharing sharing, FeedRequest.Read read) {
         // The ballot of a paused leader may never win, and an unverified leader's database may lack chosen rows.
         LinkException.require(!leader.isPaused() && leader.isVerified(), "the leader is not ready");
         ChangeLog log = logOf(leader, sharing, read.partition());
-        FeedReader reader = new FeedReader(replicas.get().orElseThrow(), leader, sharing, log, settings);
+        FeedReader reader = new FeedReader(lane, leader, sharing, log, settings);
         // A replaced leader would miss the newest changes (L6).
         return leader.confirmLeadership()
                 .compose(confirmed -> reader.read(read))

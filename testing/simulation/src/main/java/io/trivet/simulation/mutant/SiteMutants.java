@@ -59,7 +59,10 @@ final class SiteMutants {
                     "L6: a replaced leader answers",
                     Scenario.FEED_OF_REPLACED_LEADER,
                     in("LaneFeeds").replace("leader.confirmLeadership()", "Future.succeededFuture()")),
-            Mutant.of("L6: an unverified leader answers", in("LaneFeeds").remove("&& leader.isVerified()")),
+            Mutant.of(
+                    "L6: an unverified leader answers",
+                    Scenario.FEED_OF_UNVERIFIED_LEADER,
+                    in("LaneFeeds").remove("&& leader.isVerified()")),
             Mutant.of(
                     "L6: a scan misses the keys that only the cache has",
                     Scenario.SHARED_ROW_ONLY_IN_CACHE,
@@ -98,6 +101,7 @@ final class SiteMutants {
                     in("LaneFeeds").replace("sharing -> sharing.planHash() == planHash", "sharing -> true")),
             Mutant.of(
                     "L9: pages of an earlier plan are merged",
+                    Scenario.PAGE_OF_PREVIOUS_PLAN,
                     in("SharedKey").replace("pulled.planHash() == partition.planHash()", "true")),
             Mutant.of(
                     "L10: a restored site keeps its id",

@@ -39,7 +39,9 @@ public enum Scenario {
     SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),
     WRITE_UNDER_PREVIOUS_PLAN(SiteScenarios::writeUnderPreviousPlan),
     COMMITTED_INTENT_IN_ROUND(SiteScenarios::committedIntent),
-    LATE_PAGE(SiteScenarios::latePage);
+    FEED_OF_UNVERIFIED_LEADER(SiteScenarios::unverifiedLeader),
+    LATE_PAGE(() -> SiteScenarios.latePage(false)),
+    PAGE_OF_PREVIOUS_PLAN(() -> SiteScenarios.latePage(true));
 
     private final Supplier<Optional<String>> script;
 

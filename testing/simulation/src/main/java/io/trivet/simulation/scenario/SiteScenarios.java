@@ -56,6 +56,22 @@ final class SiteScenarios {
         return checkPage(ScriptedWorker.isDone(written), site.read(PLAN));
     }
 
+    /** B has missed a write, and then leads. Its scan sees only its own database. */
+    static Optional<String> unverifiedLeader() {
+        SiteScenarios site = new SiteScenarios();
+        site.cluster.drop(ScriptedCluster.isolate(B));
+        Future<OperationResponse> written = site.leader.put("k", "v");
+        site.cluster.run(50);
+        site.cluster.drop(ScriptedCluster.isolate(A));
+        site.cluster.hold(message -> message.isRequest(ReplicaRequest.ListKeys.class));
+        site.cluster.lead(B);
+        Future<FeedPage> page = new LaneFeeds(
+                        () -> Optional.of(site.cluster.worker(B).replica()), SETTINGS)
+                .handle(new FeedRequest.Read(0, PLAN.hash(), FeedCursor.START));
+        site.cluster.run(30);
+        return checkPage(ScriptedWorker.isDone(written), page);
+    }
+
     /** The other two replicas have chosen a row that the leader's own database lacks. */
     static Optional<String> rowOnlyInCache() {
         SiteScenarios site = new SiteScenarios();
@@ -92,7 +108,7 @@ final class SiteScenarios {
     }
 
     /** A frozen node holds a page with the key's old value, and merges it after the tombstone is purged. */
-    static Optional<String> latePage() {
+    static Optional<String> latePage(boolean afterNewPlan) {
         SiteScenarios site = new SiteScenarios();
         site.leader.put("k", "v");
         site.cluster.run(50);
@@ -101,6 +117,9 @@ final class SiteScenarios {
         site.cluster.run(site.cluster.settings().times().retention().purgeGraceMillis() + 1_000);
         site.acknowledge(site.read(PLAN).result().cursor().since(), 3);
         site.cluster.run(1_000);
+        if (afterNewPlan) {
+            site.send(new FeedRequest.Install(0, PLAN.next(CLUSTERS, Map.of("k", Optional.of("here"))), HERE));
+        }
         site.execute(new PulledRow(PLAN.hash(), THERE, 2, echo).toAction());
         OperationOutcome.Found found = (OperationOutcome.Found) site.execute(new Operation.Action.Get());
         return found.row().map(row -> "a purged value came back");
