@@ -33,6 +33,9 @@ final class SimLinkTransport implements LinkTransport {
 
     @Override
     public Future<FeedPage> send(FeedRequest request) {
+        if (!gateway.isReady()) {
+            return Future.failedFuture("the gateway knows no leaders yet");
+        }
         Promise<FeedPage> response = withTimeout(FEED_TIMEOUT_MILLIS);
         int worker = gateway.knownLeader(request.partition());
         cluster.call(

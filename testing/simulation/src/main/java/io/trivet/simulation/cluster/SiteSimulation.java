@@ -113,7 +113,7 @@ final class SiteSimulation {
             for (SimSite site : sites()) {
                 Optional<Row> row =
                         site.chosenRow(key).filter(any -> plan().prefixOf(key).isPresent());
-                if (row.filter(Row::isTombstone).isPresent() && site.canPurge()) {
+                if (row.filter(Row::isTombstone).isPresent() && canPurge(site, key)) {
                     return Optional.of("stuck: key " + key + " has a tombstone at " + site + " that is never purged");
                 }
                 held.put(
@@ -127,6 +127,11 @@ final class SiteSimulation {
             }
         }
         return Optional.empty();
+    }
+
+    /** A new home removes a hidden version only when it tries to purge the key, and the copies wait for that. */
+    private boolean canPurge(SimSite site, Bytes key) {
+        return hasHome(key) ? sites().stream().allMatch(SimSite::canPurge) : site.canPurge();
     }
 
     private void runUntil(long maxMillis, BooleanSupplier done) {
