@@ -68,7 +68,10 @@ public final class SiteCodec {
     }
 
     public static Bytes encode(PartitionSharing sharing) {
-        ByteWriter out = new ByteWriter();
+        return encode(sharing, SiteCodec::writeSharing);
+    }
+
+    private static void writeSharing(ByteWriter out, PartitionSharing sharing) {
         writePlan(out, sharing.plan());
         out.writeFixed(sharing.planHash());
         writeSite(out, sharing.self());
@@ -78,7 +81,6 @@ public final class SiteCodec {
             to.writeBallot(receipt.ballot());
             to.writeVarint(receipt.round());
         });
-        return Bytes.of(out.toByteArray());
     }
 
     static PartitionSharing decodeSharing(Bytes bytes) {
@@ -96,7 +98,10 @@ public final class SiteCodec {
     // ---------------------------------------------------------------- rows
 
     static Bytes encode(StoredVersions stored) {
-        ByteWriter out = new ByteWriter();
+        return encode(stored, SiteCodec::writeStored);
+    }
+
+    private static void writeStored(ByteWriter out, StoredVersions stored) {
         out.writeVarint(stored.validFrom());
         writeRow(out, stored.hidden());
         out.writeOptional(stored.shown(), (to, origin) -> {
@@ -104,7 +109,6 @@ public final class SiteCodec {
             to.writeVarint(origin.count());
             to.writeVarint(origin.writtenAt());
         });
-        return Bytes.of(out.toByteArray());
     }
 
     static StoredVersions decodeStored(Bytes bytes) {
@@ -118,12 +122,14 @@ public final class SiteCodec {
     }
 
     static Bytes encode(PulledRow pulled) {
-        ByteWriter out = new ByteWriter();
+        return encode(pulled, SiteCodec::writePulled);
+    }
+
+    private static void writePulled(ByteWriter out, PulledRow pulled) {
         out.writeFixed(pulled.planHash());
         writeSite(out, pulled.source());
         out.writeVarint(pulled.round());
         writeRow(out, pulled.row());
-        return Bytes.of(out.toByteArray());
     }
 
     /** Returns empty for malformed bytes. An exception would end the leadership of the key's partition. */
