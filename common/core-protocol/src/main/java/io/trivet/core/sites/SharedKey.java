@@ -75,6 +75,11 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
         return stored(state).map(stored -> stored.hidden().after()).orElse(VectorClock.NONE);
     }
 
+    /** Returns empty unless the key has changed while it was shared. */
+    public static Optional<SharedRow> storedRow(KeyState state) {
+        return stored(state).map(stored -> stored.toRow(state));
+    }
+
     private static Optional<StoredVersions> stored(KeyState state) {
         return Optional.of(state.clock().shared())
                 .filter(bytes -> !bytes.isEmpty())
