@@ -1,4 +1,5 @@
 package io.trivet.system.chaos;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.check.BankLedger;
 import io.trivet.system.check.CallRecorder;
@@ -81,15 +82,12 @@ public final class ChaosRun implements AutoCloseable {
             bank.start();
             backups.start();
             load.start();
-            scheduler.run(time, this::check);
+            scheduler.run(time, this::check, () -> hasCheckedEnough(time));
             progress.log("All faults are repaired: %s.", load.summary());
-            BankLoad.Counts counts = bank.counts();
-            int checkedBackups = backups.checked();
-            progress.log("The bank: %s; %d backups.", counts, checkedBackups);
-            String history = verify();
-            assertEnough("transfers", counts.transfers(), MIN_TRANSFERS * time.toMinutes());
-            assertEnough("reads of all accounts", counts.reads(), MIN_READS * time.toMinutes());
-            assertEnough("backups", checkedBackups, MIN_BACKUPS * time.toMinutes());
+progress.log("The bank: %s; %d backups.", bank.counts(), backups.checked());
+boolean enough = hasCheckedEnough(time);
+String history = verify();
+assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
             progress.log("PASSED with seed %d: %s.", seed, history);
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());
@@ -106,12 +104,10 @@ public final class ChaosRun implements AutoCloseable {
         backups.check();
     }
 
-    private static void assertEnough(String what, int found, long least) {
-        if (found < least) {
-            throw new AssertionError(
-                    "Only %d %s succeeded during the faults. The run needs %d.".formatted(found, what, least));
-        }
-    }
+private boolean hasCheckedEnough(Duration time) {
+BankLoad.Counts counts = bank.counts();
+return counts.transfers() >= MIN_TRANSFERS * time.toMinutes() && counts.reads() >= MIN_READS * time.toMinutes() && backups.checked() >= MIN_BACKUPS * time.toMinutes();
+}
 
     /**
      * The cluster must recover under load. Its databases are compared after the clients have stopped. Returns a summary

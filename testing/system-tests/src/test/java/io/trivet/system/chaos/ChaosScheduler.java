@@ -1,4 +1,5 @@
 package io.trivet.system.chaos;
+import java.util.function.BooleanSupplier;
 
 import io.trivet.system.cluster.ClusterInspector;
 import io.trivet.system.support.ProgressLog;
@@ -20,7 +21,7 @@ final class ChaosScheduler {
     private static final int MAX_CONCURRENT = 3;
     private static final int MAX_GAP_MILLIS = 3_000;
     private static final Duration PHASE = Duration.ofSeconds(15);
-    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(3); private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(240);
 
     private final ChaosFaultGenerator faults;
@@ -43,9 +44,12 @@ final class ChaosScheduler {
      * Injects faults for the given time, then waits until all are repaired.
      *
      * @param check throws to end the run early after a violation
+     * @param hasCheckedEnough the faults go on until this holds, within a limit. Some seeds leave the cluster without a
+     *     quorum for most of a short run.
      */
-    void run(Duration time, Runnable check) {
+    void run(Duration time, Runnable check, BooleanSupplier hasCheckedEnough) {
         long end = System.nanoTime() + time.toNanos();
+        long latestEnd = end + MAX_EXTENSION.toNanos();
         try {
             while (System.nanoTime() < end) {
                 if (random.nextBoolean()) {
@@ -53,10 +57,9 @@ final class ChaosScheduler {
                     check.run();
                     injectClusterWide(faults.nextClusterWide());
                 }
-                runPhase(1 + random.nextInt(MAX_CONCURRENT), Math.min(end, System.nanoTime() + PHASE.toNanos()), check);
-            }
-            awaitAll();
-        } finally {
+                runPhase(1 + random.nextInt(MAX_CONCURRENT), Math.min(end, System.nanoTime() + PHASE.toNanos()), check); }
+ while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) { runPhase(1, System.nanoTime() + PHASE.toNanos(), check); }
+ awaitAll(); } finally {
             threads.shutdownNow();
         }
     }
