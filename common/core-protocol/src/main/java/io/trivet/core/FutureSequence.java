@@ -26,11 +26,15 @@ public final class FutureSequence {
 
     /** Runs a few actions at a time. Use this for cheap actions that mostly wait. */
     public static <T> Future<Void> forEachInBatches(List<T> items, Function<T, Future<Void>> action) {
-        List<Integer> starts = IntStream.iterate(0, start -> start < items.size(), start -> start + BATCH_SIZE)
+        return forEachInBatches(items, BATCH_SIZE, action);
+    }
+
+    public static <T> Future<Void> forEachInBatches(List<T> items, int size, Function<T, Future<Void>> action) {
+        List<Integer> starts = IntStream.iterate(0, start -> start < items.size(), start -> start + size)
                 .boxed()
                 .toList();
         return forEach(starts, start -> {
-            List<T> batch = items.subList(start, Math.min(start + BATCH_SIZE, items.size()));
+            List<T> batch = items.subList(start, Math.min(start + size, items.size()));
             return forEachConcurrently(batch, action);
         });
     }

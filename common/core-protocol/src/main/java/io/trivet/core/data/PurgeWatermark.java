@@ -44,6 +44,10 @@ public record PurgeWatermark(
         return new PurgeWatermark(newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites);
     }
 
+    public PurgeWatermark withFencingNumber(long other) {
+        return new PurgeWatermark(newestId, other, highestStamp, fencingFloor, sites);
+    }
+
     public PurgeWatermark withSites(Bytes other) {
         return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, other);
     }

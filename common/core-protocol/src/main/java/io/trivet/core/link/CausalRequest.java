@@ -4,7 +4,6 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.sites.SharedKey;
@@ -12,11 +11,13 @@ import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SitePlan;
 import io.trivet.core.sites.VectorClock;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Runs one operation of a session that sees its own past at every site. */
 public final class CausalRequest {
-    private final Gateway gateway;
+    private final Function<GatewayRequest, Future<GatewayResult>> gateway;
     private final SiteRecords records;
     private final Scheduler scheduler;
     private final SitePlan plan;
@@ -35,7 +36,12 @@ public final class CausalRequest {
      * @param waitMillis how long the request may wait for rows of other sites
      */
     public CausalRequest(
-            Gateway gateway, Scheduler scheduler, SitePlan plan, SiteId self, LinkSettings settings, long waitMillis) {
+            Function<GatewayRequest, Future<GatewayResult>> gateway,
+            Scheduler scheduler,
+            SitePlan plan,
+            SiteId self,
+            LinkSettings settings,
+            long waitMillis) {
         this.gateway = gateway;
         this.records = new SiteRecords(gateway);
         this.scheduler = scheduler;
@@ -46,15 +52,14 @@ public final class CausalRequest {
     }
 
     /** Fails with a {@link LinkException} only if nothing was changed. */
-    public Future<Result> run(GatewayRequest request, Optional<Token> past) {
-        return past.map(token -> await(token.site, token.round))
-                .orElseGet(Future::succeededFuture)
+    public Future<Result> run(GatewayRequest request, List<Token> past) {
+        return FutureSequence.forEach(past, token -> await(token.site, token.round))
                 .compose(arrived -> request.isRead() ? read(request) : write(request));
     }
 
     private Future<Result> read(GatewayRequest request) {
         int maxBytes = ((Operation.Action.Get) request.action()).maxBytes();
-        return gateway.submit(request.withAction(new Operation.Action.Get(maxBytes, true)))
+        return gateway.apply(request.withAction(new Operation.Action.Get(maxBytes, true)))
                 .compose(result -> result instanceof GatewayResult.Found found
                         ? awaitCauses(found.row()).compose(arrived -> withToken(result))
                         : Future.succeededFuture(new Result(result, Optional.empty())));
@@ -75,7 +80,7 @@ public final class CausalRequest {
     private Future<Result> write(GatewayRequest request) {
         return nextRound()
                 .compose(round ->
-                        gateway.submit(request.withAction(new Operation.Action.Causal(request.action(), round))))
+                        gateway.apply(request.withAction(new Operation.Action.Causal(request.action(), round))))
                 .compose(result -> result instanceof GatewayResult.Done
                         ? withToken(result)
                                 .otherwise(new Result(new GatewayResult.Unknown(result.id()), Optional.empty()))

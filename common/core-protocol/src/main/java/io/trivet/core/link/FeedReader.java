@@ -15,10 +15,11 @@ import io.trivet.core.sites.PartitionSharing;
 import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SharedRow;
 import io.vertx.core.Future;
-import java.util.Iterator;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +29,8 @@ import java.util.function.Function;
  * scan. It reads each row through the key's queue, so that it sends only chosen rows.
  */
 final class FeedReader {
+    private static final int MAX_READS_AT_A_TIME = 32;
+
     private final LaneReplicas replicas;
     private final Leader leader;
     private final Ballot ballot;
@@ -106,35 +109,51 @@ final class FeedReader {
 
     /** Returns whether the rows of all items were read. */
     private <T> Future<Boolean> readUntilFull(List<T> items, Function<T, Bytes> key, Consumer<T> onRead) {
-        Iterator<T> left = items.iterator();
+        Queue<T> left = new ArrayDeque<>(items);
         return FutureSequence.repeat(left, same -> {
-                    if (!left.hasNext() || bytes >= settings.pageBytes()) {
+                    if (left.isEmpty() || isFull()) {
                         return Future.succeededFuture(Optional.empty());
                     }
-                    T item = left.next();
-                    return add(key.apply(item)).map(done -> {
-                        onRead.accept(item);
+                    List<Future<SharedRow>> reads = left.stream()
+                            .limit(readsAtATime())
+                            .map(key)
+                            .map(this::sharedRow)
+                            .toList();
+                    return Future.all(reads).map(done -> {
+                        for (int i = 0; i < reads.size() && !isFull(); i++) {
+                            add(key.apply(left.element()), reads.get(i).result());
+                            onRead.accept(left.remove());
+                        }
                         return Optional.of(left);
                     });
                 })
-                .map(done -> !left.hasNext());
+                .map(done -> left.isEmpty());
     }
 
-    private Future<Void> add(Bytes key) {
+    private boolean isFull() {
+        return bytes >= settings.pageBytes();
+    }
+
+    /** Reads share their queries. The rows so far show how many more may fit, so large values are read one by one. */
+    private long readsAtATime() {
+        long fitting = bytes == 0 ? 0 : (settings.pageBytes() - bytes) * rows.size() / bytes;
+        return 1 + Math.min(fitting, Math.min(2L * rows.size(), MAX_READS_AT_A_TIME));
+    }
+
+    private void add(Bytes key, SharedRow shared) {
+        if (!shared.equals(SharedRow.NONE)) {
+            rows.put(key, shared);
+            bytes += FeedPage.estimatedBytes(key, shared);
+        }
+    }
+
+    private Future<SharedRow> sharedRow(Bytes key) {
+        SharedKey rules = sharing.key(key).orElseThrow();
         return chosenRow(key)
                 .compose(row -> row.flatMap(found -> found.state().intent()).isPresent()
                         ? awaitIntent(key).compose(ended -> chosenRow(key))
                         : Future.succeededFuture(row))
-                .map(row -> {
-                    SharedKey rules = sharing.key(key).orElseThrow();
-                    row.map(found -> rules.read(found.state()))
-                            .filter(shared -> !shared.equals(SharedRow.NONE))
-                            .ifPresent(shared -> {
-                                rows.put(key, shared);
-                                bytes += FeedPage.estimatedBytes(key, shared);
-                            });
-                    return null;
-                });
+                .map(row -> row.map(found -> rules.read(found.state())).orElse(SharedRow.NONE));
     }
 
     private Future<Optional<Row>> chosenRow(Bytes key) {

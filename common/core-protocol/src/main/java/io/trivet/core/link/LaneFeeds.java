@@ -3,7 +3,6 @@ package io.trivet.core.link;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.SiteCodec;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,8 +54,10 @@ public final class LaneFeeds {
 
     private static Future<FeedPage> update(
             Leader leader, Function<Optional<PartitionSharing>, PartitionSharing> change) {
-        return leader.raiseWatermark(
-                        watermark -> watermark.withSites(SiteCodec.encode(change.apply(leader.sharing(watermark)))))
+        return leader.raiseWatermark(watermark -> {
+                    Optional<PartitionSharing> known = leader.sharing(watermark);
+                    return change.apply(known).storeIn(watermark, known);
+                })
                 .map(FeedPage.EMPTY);
     }
 

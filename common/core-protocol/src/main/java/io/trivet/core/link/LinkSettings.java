@@ -11,4 +11,6 @@ package io.trivet.core.link;
  * @param renewMillis a partition with changes renews its ballot this often. A scan resends the rows of one ballot.
  */
 public record LinkSettings(
-        long pauseMillis, int pageBytes, int pullBytes, int logBytes, int scanKeys, long renewMillis) {}
+        long pauseMillis, int pageBytes, int pullBytes, int logBytes, int scanKeys, long renewMillis) {
+    public static final LinkSettings DEFAULTS = new LinkSettings(100, 64 << 10, 1 << 20, 128 << 10, 512, 600_000);
+}

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /** Answers the pulls of other sites. Any node can do this, because it keeps no state. */
 public final class PullSource {
     private final SiteRecords records;
-    private final LinkTransport transport;
+    private final FeedTransport transport;
     private final SiteLinks.LocalSite site;
     private final LinkSettings settings;
 
@@ -40,7 +40,7 @@ public final class PullSource {
             SortedMap<Integer, FeedPage> pages,
             Optional<String> failure) {}
 
-    public PullSource(SiteRecords records, LinkTransport transport, SiteLinks.LocalSite site, LinkSettings settings) {
+    public PullSource(SiteRecords records, FeedTransport transport, SiteLinks.LocalSite site, LinkSettings settings) {
         this.records = records;
         this.transport = transport;
         this.site = site;
@@ -99,12 +99,12 @@ public final class PullSource {
             return transport
                     .send(new FeedRequest.Read(partition, request.planHash, cursor))
                     .transform(page -> {
-                        if (page.succeeded()) {
-                            pages.put(partition, page.result());
-                            bytes += page.result().estimatedBytes();
-                        } else {
+                        if (page.failed()) {
                             failure = Optional.of("partition " + partition + ": "
                                     + page.cause().getMessage());
+                        } else if (bytes < settings.pullBytes()) {
+                            pages.put(partition, page.result());
+                            bytes += page.result().estimatedBytes();
                         }
                         return Future.succeededFuture();
                     });

@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
  * same link at once without harm.
  */
 final class SiteLink {
+    /** Many merges at once share their commits. The size of a response bounds their bytes. */
+    private static final int MERGES_AT_A_TIME = 256;
+
     private final SiteRecords records;
     private final LinkTransport transport;
     private final SitePlan plan;
@@ -28,16 +31,25 @@ final class SiteLink {
     private final SiteId self;
     private final SiteId source;
     private final int partitions;
+    private final LinkHealth health;
 
     /** The ballot that each partition of this site has been told. */
     private final Map<Integer, Ballot> acknowledged = new HashMap<>();
 
     private Optional<Report> waiting = Optional.empty();
+    private long askedAt;
 
     /** The rows that the source had received before a round. They count only once that round is complete here (L7). */
-    private record Report(long round, List<Ballot> received) {}
+    private record Report(long round, List<Ballot> received, long askedAt) {}
 
-    SiteLink(SiteRecords records, LinkTransport transport, SitePlan plan, SiteId self, SiteId source, int partitions) {
+    SiteLink(
+            SiteRecords records,
+            LinkTransport transport,
+            SitePlan plan,
+            SiteId self,
+            SiteId source,
+            int partitions,
+            LinkHealth health) {
         this.records = records;
         this.transport = transport;
         this.plan = plan;
@@ -45,10 +57,12 @@ final class SiteLink {
         this.self = self;
         this.source = source;
         this.partitions = partitions;
+        this.health = health;
     }
 
     /** Runs one pull, and returns whether the source has more rows waiting. */
-    Future<Boolean> pull() {
+    Future<Boolean> pull(long wallClockMillis) {
+        askedAt = wallClockMillis;
         return records.progress(source, self).compose(stored -> {
             LinkProgress before = stored.value().under(plan);
             PullSource.Request request = new PullSource.Request(
@@ -89,13 +103,17 @@ final class SiteLink {
                 .toList();
         return FutureSequence.forEachInBatches(
                 rows,
+                MERGES_AT_A_TIME,
                 row -> records.merge(row.getKey(), new PulledRow(planHash, source, response.round(), row.getValue())));
     }
 
     private Future<Void> acknowledge(PullSource.Response response, LinkProgress progress) {
-        Report report = waiting.orElse(new Report(response.round(), response.received()));
+        Report report = waiting.orElse(new Report(response.round(), response.received(), askedAt));
         boolean complete = progress.roundUnderPlan() >= report.round;
         waiting = complete ? Optional.empty() : Optional.of(report);
+        if (complete) {
+            health.onCompleteRound(report.askedAt);
+        }
         List<Integer> all =
                 IntStream.range(0, complete ? partitions : 0).boxed().toList();
         return FutureSequence.forEachInBatches(all, partition -> acknowledge(partition, report));

@@ -4,15 +4,18 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Follows the site's stored plan: installs it in all partitions, and keeps one {@link SiteLink} to each other site. */
+/** Installs the site's plan in all partitions, and keeps one {@link SiteLink} to each other site. */
 public final class SiteLinks {
-    /** The plan rarely changes, so it is read less often than the links run. */
-    private static final int PLAN_PAUSES = 5;
 
     private final SiteRecords records;
     private final LinkTransport transport;
@@ -20,11 +23,16 @@ public final class SiteLinks {
     private final LocalSite site;
     private final LinkSettings settings;
     private final Consumer<Throwable> onFailure;
+    private final Map<SiteId, LinkHealth> links = new TreeMap<>();
 
     private SitePlan running = SitePlan.NONE;
 
     /** @param cluster the identity by which a plan names this cluster */
-    public record LocalSite(String cluster, int partitions) {}
+    public record LocalSite(String cluster, int partitions) {
+        public static LocalSite of(ClusterMap map) {
+            return new LocalSite(SiteProposal.identityOf(map), map.partitions().size());
+        }
+    }
 
     /** @param onFailure gets the cause of each failed step. The step is repeated after a pause. */
     public SiteLinks(
@@ -42,17 +50,16 @@ public final class SiteLinks {
         this.onFailure = onFailure;
     }
 
-    /** Runs for as long as the scheduler does. */
-    public void start() {
-        records.plan()
-                .compose(plan -> plan.equals(running) ? Future.succeededFuture() : switchTo(plan))
-                .onFailure(onFailure::accept)
-                .onComplete(any -> scheduler.schedule(PLAN_PAUSES * settings.pauseMillis(), this::start));
-    }
-
-    private Future<Void> switchTo(SitePlan plan) {
-        SiteId self =
-                plan.siteOf(site.cluster).orElseThrow(() -> new LinkException("the plan does not name this cluster"));
+    /**
+     * Changes to this plan, if it names this cluster. You can repeat this at any time, but not concurrently.
+     *
+     * @param previous the last report of this site, from which the links take over their lag
+     */
+    public Future<Void> follow(SitePlan plan, SiteReport previous) {
+        if (plan.equals(running) || plan.siteOf(site.cluster).isEmpty()) {
+            return Future.succeededFuture();
+        }
+        SiteId self = plan.siteOf(site.cluster).orElseThrow();
         List<Integer> all = IntStream.range(0, site.partitions).boxed().toList();
         return FutureSequence.forEachInBatches(
                         all,
@@ -61,18 +68,47 @@ public final class SiteLinks {
                                 .mapEmpty())
                 .onSuccess(installed -> {
                     running = plan;
-                    plan.sitesBesides(self)
-                            .forEach(source ->
-                                    run(plan, new SiteLink(records, transport, plan, self, source, site.partitions)));
+                    links.clear();
+                    plan.sitesBesides(self).forEach(source -> start(self, source, previous));
                 });
     }
 
-    private void run(SitePlan plan, SiteLink link) {
-        if (plan.version() == running.version()) {
-            link.pull()
+    private void start(SiteId self, SiteId source, SiteReport previous) {
+        LinkHealth health = new LinkHealth(
+                previous.link(source).map(SiteReport.Link::completeAt).orElseGet(scheduler::wallClockMillis));
+        links.put(source, health);
+        run(new SiteLink(records, transport, running, self, source, site.partitions, health), health);
+    }
+
+    private void run(SiteLink link, LinkHealth health) {
+        if (links.containsValue(health)) {
+            link.pull(scheduler.wallClockMillis())
                     .onFailure(onFailure::accept)
+                    .andThen(health::onPulled)
                     .otherwise(false)
-                    .onSuccess(more -> scheduler.schedule(more ? 1 : settings.pauseMillis(), () -> run(plan, link)));
+                    .onSuccess(more -> scheduler.schedule(
+                            more ? 1 : health.pauses() * settings.pauseMillis(), () -> run(link, health)));
         }
+    }
+
+    /** Starts no further pulls, until the next call of {@link #follow}. */
+    public void stop() {
+        running = SitePlan.NONE;
+        links.clear();
+    }
+
+    public LocalSite site() {
+        return site;
+    }
+
+    public SiteReport report(Optional<String> obstacle) {
+        long now = scheduler.wallClockMillis();
+        return new SiteReport(
+                now,
+                running.version(),
+                obstacle,
+                links.entrySet().stream()
+                        .map(link -> link.getValue().report(link.getKey(), now))
+                        .toList());
     }
 }

@@ -6,12 +6,12 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
-import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.sites.PulledRow;
 import io.trivet.core.sites.SiteCodec;
 import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SitePlan;
 import io.vertx.core.Future;
 import java.util.function.Function;
@@ -23,14 +23,15 @@ import java.util.function.Function;
 public final class SiteRecords {
     public static final Bytes ROUND = key("round");
 
-    private static final Bytes PLAN = key("plan");
+    private static final Bytes OFFER = key("plan");
+    private static final Bytes REPORT = key("report");
 
-    private final Gateway gateway;
+    private final Function<GatewayRequest, Future<GatewayResult>> gateway;
 
     /** A record, and the condition that holds until somebody changes it. */
-    record Stored<T>(T value, Precondition unchanged) {}
+    public record Stored<T>(T value, Precondition unchanged) {}
 
-    public SiteRecords(Gateway gateway) {
+    public SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gateway) {
         this.gateway = gateway;
     }
 
@@ -40,21 +41,22 @@ public final class SiteRecords {
         return Bytes.of(bytes);
     }
 
-    public Future<SitePlan> plan() {
-        return read(PLAN, SiteCodec::decodePlan, SitePlan.NONE).map(Stored::value);
+    public Future<Stored<SiteOffer>> offer() {
+        return read(OFFER, SiteOffer::decode, SiteOffer.NONE);
     }
 
-    /** You can repeat this after a failure. The links take the plan up by themselves. */
-    public Future<Void> apply(SitePlan plan) {
-        return read(PLAN, SiteCodec::decodePlan, SitePlan.NONE).compose(stored -> {
-            if (stored.value.equals(plan)) {
-                return Future.succeededFuture();
-            }
-            LinkException.require(
-                    stored.value.version() < plan.version(),
-                    "the site already has another plan of this or a later version");
-            return replace(PLAN, SiteCodec.encode(plan), stored.unchanged);
-        });
+    /** The condition keeps a plan from taking effect after the operator has withdrawn its proposal. */
+    public Future<Void> storeOffer(SiteOffer offer, Precondition unchanged) {
+        return replace(OFFER, offer.encode(), unchanged);
+    }
+
+    public Future<SiteReport> report() {
+        return read(REPORT, bytes -> SiteCodec.decode(bytes, SiteReport::read), SiteReport.NONE)
+                .map(Stored::value);
+    }
+
+    public Future<Void> storeReport(SiteReport report) {
+        return replace(REPORT, SiteCodec.encode(report, (out, value) -> value.write(out)), Precondition.NONE);
     }
 
     /** Returns the number of the last round that has begun. */
@@ -87,18 +89,17 @@ public final class SiteRecords {
     }
 
     private <T> Future<Stored<T>> read(Bytes key, Function<Bytes, T> decode, T absent) {
-        return gateway.submit(GatewayRequest.of(key, new Operation.Action.Get()))
-                .map(result -> {
-                    if (!(result instanceof GatewayResult.Found found)) {
-                        throw new LinkException("a key of this site is unavailable");
-                    }
-                    return found.row()
-                            .map(Row::state)
-                            .map(state -> new Stored<>(
-                                    decode.apply(((KeyState.Content.Value) state.content()).bytes()),
-                                    Precondition.ifMatch(state.etag())))
-                            .orElse(new Stored<>(absent, Precondition.ifAbsent()));
-                });
+        return gateway.apply(GatewayRequest.of(key, new Operation.Action.Get())).map(result -> {
+            if (!(result instanceof GatewayResult.Found found)) {
+                throw LinkException.UNAVAILABLE;
+            }
+            return found.row()
+                    .map(Row::state)
+                    .map(state -> new Stored<>(
+                            decode.apply(((KeyState.Content.Value) state.content()).bytes()),
+                            Precondition.ifMatch(state.etag())))
+                    .orElse(new Stored<>(absent, Precondition.ifAbsent()));
+        });
     }
 
     private Future<Void> replace(Bytes key, Bytes value, Precondition unchanged) {
@@ -107,9 +108,9 @@ public final class SiteRecords {
     }
 
     private Future<WriteReply> write(GatewayRequest request) {
-        return gateway.submit(request).map(result -> {
+        return gateway.apply(request).map(result -> {
             if (!(result instanceof GatewayResult.Done done)) {
-                throw new LinkException("a key of this site is unavailable");
+                throw LinkException.UNAVAILABLE;
             }
             LinkException.require(!done.reply().isDecline(), "another round or plan has overtaken this one");
             return done.reply();

@@ -15,9 +15,10 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
     public static final int MAX_BYTES_WITHOUT_HOME = 256 << 10;
 
     /** Restores use the fencing numbers below this one. */
-    private static final long FIRST_HOME_NUMBER = 1L << 49;
+    public static final long FIRST_HOME_NUMBER = 1L << 49;
 
     private static final long NUMBERS_PER_PLAN = 1L << 40;
+    private static final long STEPS_PER_SITE = 1L << 32;
 
     /**
      * The next state of a row after a merge or an expiry.
@@ -58,6 +59,14 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
         return isAtHome() ? firstNumberOf(prefix.homeSince()) : 0;
     }
 
+    /** Two clusters issue the same ballots. Different steps keep the ETag of one site from matching at another. */
+    public long firstStep() {
+        SitePlan plan = partition.plan();
+        return (plan.version() * SitePlan.MAX_SITES
+                        + plan.sites().headMap(partition.self()).size())
+                * STEPS_PER_SITE;
+    }
+
     private static long firstNumberOf(int planVersion) {
         return FIRST_HOME_NUMBER + planVersion * NUMBERS_PER_PLAN;
     }
@@ -88,7 +97,7 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
 
     /** Clocks from an earlier time of sharing may cover writes whose tombstones are purged. */
     private int validFrom() {
-        return Math.max(prefix.sharedIn(), partition.self().joinedIn());
+        return prefix.sharedSince(partition.self());
     }
 
     private SharedRow asOwnWrite(KeyState state) {

@@ -29,17 +29,32 @@ public final class SiteCodec {
         return value;
     }
 
+    public static <K, V> void writeMap(
+            ByteWriter out, Map<K, V> map, BiConsumer<ByteWriter, K> key, BiConsumer<ByteWriter, V> value) {
+        out.writeList(map.entrySet(), (to, entry) -> {
+            key.accept(to, entry.getKey());
+            value.accept(to, entry.getValue());
+        });
+    }
+
+    public static <K extends Comparable<K>, V> SortedMap<K, V> readMap(
+            ByteReader in, Function<ByteReader, K> key, Function<ByteReader, V> value) {
+        SortedMap<K, V> map = new TreeMap<>();
+        for (int left = in.readCount(2); left > 0; left--) {
+            K next = key.apply(in);
+            ByteReader.require(map.isEmpty() || map.lastKey().compareTo(next) < 0, "entries out of order");
+            map.put(next, value.apply(in));
+        }
+        return map;
+    }
+
     // ---------------------------------------------------------------- plans
 
-    public static Bytes encode(SitePlan plan) {
+    static Bytes encode(SitePlan plan) {
         return encode(plan, SiteCodec::writePlan);
     }
 
-    public static SitePlan decodePlan(Bytes bytes) {
-        return decode(bytes, SiteCodec::readPlan);
-    }
-
-    private static void writePlan(ByteWriter out, SitePlan plan) {
+    public static void writePlan(ByteWriter out, SitePlan plan) {
         out.writeVarint(plan.version());
         writeBySite(out, plan.sites(), ByteWriter::writeString);
         out.writeList(plan.prefixes(), (to, prefix) -> {
@@ -50,7 +65,7 @@ public final class SiteCodec {
         });
     }
 
-    private static SitePlan readPlan(ByteReader in) {
+    public static SitePlan readPlan(ByteReader in) {
         return new SitePlan(
                 readPlanVersion(in),
                 readBySite(in, ByteReader::readString),
@@ -67,7 +82,7 @@ public final class SiteCodec {
         return in.readVarint(SitePlan.MAX_VERSION);
     }
 
-    public static Bytes encode(PartitionSharing sharing) {
+    static Bytes encode(PartitionSharing sharing) {
         return encode(sharing, SiteCodec::writeSharing);
     }
 
@@ -77,6 +92,7 @@ public final class SiteCodec {
         writeSite(out, sharing.self());
         out.writeBallot(sharing.installedUnder());
         out.writeVarint(sharing.homeUpTo());
+        out.writeVarint(sharing.purgedHomeNumber());
         writeBySite(out, sharing.receipts(), (to, receipt) -> {
             to.writeBallot(receipt.ballot());
             to.writeVarint(receipt.round());
@@ -92,6 +108,7 @@ public final class SiteCodec {
                         readSite(in),
                         in.readBallot(),
                         readPlanVersion(in),
+                        in.readVarint(),
                         readBySite(in, from -> new PartitionSharing.Receipt(from.readBallot(), from.readVarint()))));
     }
 
@@ -142,7 +159,7 @@ public final class SiteCodec {
         }
     }
 
-    private static void writeRow(ByteWriter out, SharedRow row) {
+    public static void writeRow(ByteWriter out, SharedRow row) {
         writeBySite(out, row.clock().counts(), ByteWriter::writeVarint);
         writeBySite(out, row.after().counts(), ByteWriter::writeVarint);
         out.writeList(row.versions(), (to, version) -> {
@@ -155,7 +172,7 @@ public final class SiteCodec {
         });
     }
 
-    private static SharedRow readRow(ByteReader in) {
+    public static SharedRow readRow(ByteReader in) {
         VectorClock clock = new VectorClock(readBySite(in, ByteReader::readVarint));
         VectorClock after = new VectorClock(readBySite(in, ByteReader::readVarint));
         List<Version> versions = in.readList(
@@ -172,26 +189,20 @@ public final class SiteCodec {
 
     // ---------------------------------------------------------------- sites
 
-    private static void writeSite(ByteWriter out, SiteId site) {
+    public static void writeSite(ByteWriter out, SiteId site) {
         out.writeString(site.name());
         out.writeVarint(site.joinedIn());
     }
 
-    private static SiteId readSite(ByteReader in) {
+    public static SiteId readSite(ByteReader in) {
         return new SiteId(in.readString(), readPlanVersion(in));
     }
 
     private static <T> void writeBySite(ByteWriter out, SortedMap<SiteId, T> values, BiConsumer<ByteWriter, T> write) {
-        out.writeList(values.entrySet(), (to, entry) -> {
-            writeSite(to, entry.getKey());
-            write.accept(to, entry.getValue());
-        });
+        writeMap(out, values, SiteCodec::writeSite, write);
     }
 
     private static <T> SortedMap<SiteId, T> readBySite(ByteReader in, Function<ByteReader, T> read) {
-        SortedMap<SiteId, T> values = new TreeMap<>();
-        in.readList(1, from -> Map.entry(readSite(from), read.apply(from)))
-                .forEach(entry -> values.put(entry.getKey(), entry.getValue()));
-        return values;
+        return readMap(in, SiteCodec::readSite, read);
     }
 }

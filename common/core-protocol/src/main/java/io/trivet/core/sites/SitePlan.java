@@ -37,7 +37,12 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
      * @param sharedIn the version of the plan that added the prefix
      * @param homeSince the version of the plan that chose this home
      */
-    public record Prefix(Bytes start, Optional<SiteId> home, int sharedIn, int homeSince) {}
+    public record Prefix(Bytes start, Optional<SiteId> home, int sharedIn, int homeSince) {
+        /** Returns the version of the plan since which the site has shared this prefix without a break. */
+        int sharedSince(SiteId site) {
+            return Math.max(sharedIn, site.joinedIn());
+        }
+    }
 
     public SitePlan {
         sites = Collections.unmodifiableSortedMap(new TreeMap<>(sites));
@@ -94,7 +99,7 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
         return known.home.equals(home) ? known : new Prefix(start, home, known.sharedIn, version + 1);
     }
 
-    private static void require(boolean condition, String reason) {
+    static void require(boolean condition, String reason) {
         if (!condition) {
             throw new IllegalArgumentException(reason);
         }
@@ -116,9 +121,26 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
         return site.joinedIn() <= version && !sites.containsKey(site);
     }
 
+    /** Whether Trivet keeps the key for itself. Lists, watches, backups and links skip such keys. */
+    public static boolean isInternal(Bytes key) {
+        return key.equals(PurgeWatermark.KEY) || key.startsWith(RESERVED);
+    }
+
+    /** Returns the name of each prefix's home, as {@link #next} takes them. */
+    public SortedMap<String, Optional<String>> homes() {
+        SortedMap<String, Optional<String>> homes = new TreeMap<>();
+        prefixes.forEach(prefix -> homes.put(prefix.start.text(), prefix.home.map(SiteId::name)));
+        return homes;
+    }
+
+    /** Whether the cluster has never been linked, or has left. */
+    public boolean isEmpty() {
+        return sites.size() <= 1 && prefixes.isEmpty();
+    }
+
     /** Returns empty if the key is not shared. */
     public Optional<Prefix> prefixOf(Bytes key) {
-        return key.equals(PurgeWatermark.KEY) || key.startsWith(RESERVED)
+        return isInternal(key)
                 ? Optional.empty()
                 : prefixes.stream()
                         .filter(prefix -> key.startsWith(prefix.start))

@@ -5,8 +5,8 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.sites.SitePlan;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -70,7 +70,7 @@ public final class ChangeFeed {
 
     private void record(int partition, Bytes key, Row row) {
         WatchedPartition entry = watched.get(partition);
-        if (entry == null || key.equals(PurgeWatermark.KEY)) {
+        if (entry == null || SitePlan.isInternal(key)) {
             return;
         }
         if (scheduler.nowMillis() - entry.polledAt > KEEP_MILLIS) {

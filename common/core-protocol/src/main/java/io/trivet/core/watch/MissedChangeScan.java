@@ -12,6 +12,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.sites.SitePlan;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ final class MissedChangeScan {
     private Future<Void> read(List<Bytes> keys) {
         List<Future<Void>> reads = new ArrayList<>();
         for (Bytes key : keys) {
-            if (!key.equals(PurgeWatermark.KEY)) {
+            if (!SitePlan.isInternal(key)) {
                 reads.add(leader.rewrite(key, row -> Optional.empty())
                         .onSuccess(row -> row.ifPresent(chosen -> keepIfNew(key, chosen)))
                         .mapEmpty());

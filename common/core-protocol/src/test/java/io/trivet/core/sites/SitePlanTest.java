@@ -6,8 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -79,7 +84,28 @@ class SitePlanTest {
 
     @Test
     void twoPlansWithOneVersionDiffer() {
-        assertEquals(FIRST, SiteCodec.decodePlan(SiteCodec.encode(FIRST)));
+        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST), SiteCodec::readPlan));
         assertNotEquals(FIRST.hash(), SitePlan.NONE.next(CLUSTERS, homes("us")).hash());
+    }
+
+    @Test
+    void onlyKeysWithAHomeInheritItsFencingNumbers() {
+        Bytes lock = Bytes.utf8("locks/a");
+        SiteId self = new SiteId("eu", 1);
+        long number = SharedKey.FIRST_HOME_NUMBER + 7;
+        Row tombstone = new Row(RowStamp.NONE, KeyState.absent(number, OperationId.NONE));
+        PurgeWatermark purged = PartitionSharing.install(Optional.empty(), FIRST, self, Ballot.NONE)
+                .covering(PurgeWatermark.NONE, lock, tombstone);
+        Optional<PartitionSharing> sharing = new SharingCache().of(purged);
+
+        assertEquals(number, sharing.orElseThrow().inheritedBy(lock, purged).fencingNumber());
+        assertEquals(
+                0,
+                sharing.orElseThrow().inheritedBy(Bytes.utf8("other"), purged).fencingNumber());
+        PartitionSharing moved =
+                PartitionSharing.install(sharing, FIRST.next(CLUSTERS, homes("us")), self, Ballot.NONE);
+        assertEquals(0, moved.storeIn(purged, sharing).fencingNumber());
+        PartitionSharing removed = PartitionSharing.install(sharing, FIRST.next(CLUSTERS, Map.of()), self, Ballot.NONE);
+        assertEquals(number, removed.storeIn(purged, sharing).fencingNumber());
     }
 }

@@ -79,7 +79,7 @@ final class SimLinkTransport implements LinkTransport {
         SimGateway answering = source.cluster().pickGateway(source.cluster().random());
         if (answering.isReady()) {
             PullSource pulls = new PullSource(
-                    new SiteRecords(answering.gateway()),
+                    new SiteRecords(answering.gateway()::submit),
                     new SimLinkTransport(run, source, answering),
                     source.local(),
                     source.settings());

@@ -1,12 +1,17 @@
 package io.trivet.simulation.cluster;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
+import io.trivet.core.link.SiteReport;
 import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.SiteProposal;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +20,7 @@ final class SimSite {
     static final int MAX_CLOCK_OFFSET = 400;
 
     private static final int ELECTION_CHECK_MILLIS = 100;
+    private static final int PLAN_PAUSES = 5;
 
     private final SiteSimulation run;
     private final SiteId id;
@@ -60,14 +66,19 @@ final class SimSite {
     }
 
     private void startLinks(SimGateway gateway) {
+        SiteRecords records = new SiteRecords(gateway.gateway()::submit);
         SiteLinks links = new SiteLinks(
-                new SiteRecords(gateway.gateway()),
-                new SimLinkTransport(run, this, gateway),
-                gateway.time(),
-                local(),
-                settings,
-                this::onFailure);
-        gateway.time().schedule(1, links::start);
+                records, new SimLinkTransport(run, this, gateway), gateway.time(), local(), settings, this::onFailure);
+        Scheduler time = gateway.time();
+        time.schedule(1, () -> followPlan(records, links, time));
+    }
+
+    private void followPlan(SiteRecords records, SiteLinks links, Scheduler time) {
+        records.offer()
+                .compose(stored -> links.follow(stored.value().plan(), SiteReport.NONE))
+                .onFailure(this::onFailure)
+                .onComplete(any ->
+                        time.schedule(PLAN_PAUSES * settings.pauseMillis(), () -> followPlan(records, links, time)));
     }
 
     /** Every failure but a {@link LinkException} is a bug. */
@@ -95,13 +106,19 @@ final class SimSite {
     void apply(SitePlan newest, SimGateway gateway) {
         if (plan.version() < newest.version() && gateway.isReady()) {
             gateway.time()
-                    .deliver(() -> new SiteRecords(gateway.gateway())
-                            .apply(newest)
+                    .deliver(() -> store(new SiteRecords(gateway.gateway()::submit), newest)
                             .onSuccess(stored -> {
                                 cluster.trace().add(() -> "has stored " + newest);
                                 plan = newest.version() > plan.version() ? newest : plan;
                             }));
         }
+    }
+
+    private static Future<Void> store(SiteRecords records, SitePlan newest) {
+        return records.offer()
+                .compose(stored -> stored.value().plan().version() >= newest.version()
+                        ? Future.succeededFuture()
+                        : records.storeOffer(new SiteOffer(newest, SiteProposal.NONE), stored.unchanged()));
     }
 
     /** A leader has learned that the row is chosen. */

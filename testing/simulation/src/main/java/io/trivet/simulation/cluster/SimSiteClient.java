@@ -110,8 +110,8 @@ final class SimSiteClient {
             causes.put(put.value(), new Cause(site.id(), new TreeMap<>(past)));
         }
         return new CausalRequest(
-                        gateway.gateway(), gateway.time(), site.plan(), site.id(), site.settings(), WAIT_MILLIS)
-                .run(request, token)
+                        gateway.gateway()::submit, gateway.time(), site.plan(), site.id(), site.settings(), WAIT_MILLIS)
+                .run(request, token.stream().toList())
                 .onFailure(notSent -> write.ifPresent(failed -> run.rows()
                         .endWrite(
                                 failed, new GatewayResult.NotApplied(OperationId.NONE, GatewayResult.Reason.DEADLINE))))

@@ -240,7 +240,7 @@ final class SiteSimulation {
 
     /** Returns empty if the newest plan does not share the key. */
     Optional<SharedRow> read(SimSite site, Bytes key, Row row) {
-        return new PartitionSharing(plan(), 0, site.id(), Ballot.NONE, 0, new TreeMap<>())
+        return new PartitionSharing(plan(), 0, site.id(), Ballot.NONE, 0, 0, new TreeMap<>())
                 .key(key)
                 .map(rules -> rules.read(row.state()));
     }

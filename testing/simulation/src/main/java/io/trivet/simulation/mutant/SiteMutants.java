@@ -116,8 +116,8 @@ final class SiteMutants {
                     "L11: rounds under an earlier plan suffice for a new home",
                     in("PartitionSharing")
                             .replace(
-                                    "homeUpTo, new TreeMap<>())",
-                                    "homeUpTo, present.map(PartitionSharing::receipts).orElse(new TreeMap<>()))")),
+                                    "purged, new TreeMap<>())",
+                                    "purged, present.map(PartitionSharing::receipts).orElse(new TreeMap<>()))")),
             Mutant.of(
                     "L11: a round does not wait for the writes under the previous plan",
                     Scenario.WRITE_UNDER_PREVIOUS_PLAN,
@@ -136,6 +136,10 @@ final class SiteMutants {
             Mutant.of(
                     "L12: a new home continues with its own fencing numbers",
                     in("SharedKey").replace("isAtHome() ? firstNumberOf(prefix.homeSince()) : 0", "0")),
+            Mutant.of(
+                    "L12: a new row forgets the purged numbers of its home",
+                    in("PartitionSharing")
+                            .replace("hasHome(key) ? withHomeNumbers(watermark) : watermark", "watermark")),
             Mutant.of(
                     "L13: a request does not wait for its token",
                     in("CausalRequest").replace("await(token.site, token.round)", "Future.<Void>succeededFuture()")),

@@ -99,7 +99,11 @@ final class ChosenRow {
 
     /** A key without a row inherits its state from the watermark. */
     KeyState state(PurgeWatermark watermark) {
-        return row.map(Row::state).orElseGet(watermark::absentKeyState);
+        return row.map(Row::state)
+                .orElseGet(() -> leader.sharing(watermark)
+                        .map(sharing -> sharing.inheritedBy(key, watermark))
+                        .orElse(watermark)
+                        .absentKeyState());
     }
 
     long step() {

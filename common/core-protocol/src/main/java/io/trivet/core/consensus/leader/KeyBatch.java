@@ -11,6 +11,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.sites.SharedKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +32,12 @@ final class KeyBatch {
 
     KeyBatch(Leader leader, Bytes key, ChosenRow before, PurgeWatermark watermark) {
         this.intake = leader.intake();
-        this.writes = intake.newBatch(before.step(), before.state(watermark), watermark.fencingFloor());
-        leader.sharing(watermark).flatMap(sharing -> sharing.key(key)).ifPresent(writes::share);
+        Optional<SharedKey> shared = leader.sharing(watermark).flatMap(sharing -> sharing.key(key));
+        long step = shared.isEmpty()
+                ? before.step()
+                : Math.max(before.step(), shared.get().firstStep());
+        this.writes = intake.newBatch(step, before.state(watermark), watermark.fencingFloor());
+        shared.ifPresent(writes::share);
         this.watermark = watermark;
         this.memory = leader.lane().cacheBudget();
         this.stateForReads = writes.state();

@@ -185,7 +185,8 @@ final class OperationIntake {
                 if (found.row().get().isTombstone() && !get.evenIfDeleted()) {
                     return new OperationOutcome.Found(Optional.empty());
                 }
-                int size = found.row().get().state().content().length();
+                KeyState state = found.row().get().state();
+                int size = state.content().length() + state.clock().shared().length();
                 return get.accepts(size) ? outcome : new OperationOutcome.TooLarge(size);
             }
             return outcome;

@@ -139,7 +139,9 @@ final class TombstonePurge {
 
     private Future<Void> raiseWatermark(Row tombstone) {
         // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
-        return leader.raiseWatermark(watermark -> watermark.covering(tombstone));
+        return leader.raiseWatermark(watermark -> leader.sharing(watermark)
+                .map(sharing -> sharing.covering(watermark, queue.key(), tombstone))
+                .orElseGet(() -> watermark.covering(tombstone)));
     }
 
     private Future<Void> purge() {

@@ -106,7 +106,11 @@ public final class WriteBatchApplier {
     /** Repeating a merge changes nothing, so the row need not remember it. */
     private OperationOutcome merge(Operation.Action.Merge merge) {
         Optional<SharedRow> theirs = shared.flatMap(key -> key.admit(merge));
-        theirs.flatMap(row -> shared.get().merge(state, row, wallClockMillis)).ifPresent(this::store);
+        theirs.flatMap(row -> shared.get().merge(state, row, wallClockMillis)).ifPresent(change -> {
+            store(change);
+            // Watches take a tombstone for an expiry if its ETag is the row's last step.
+            changes += state.isPresent() ? 0 : 1;
+        });
         return new OperationOutcome.Done(reply(theirs.isPresent() ? Kind.REPLACED : Kind.PRECONDITION_FAILED, 0));
     }
 

@@ -1,0 +1,105 @@
+package io.trivet.core.link;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.sites.SiteCodec;
+import io.trivet.core.sites.SitePlan;
+
+/** The bytes of a link's messages. Reading throws an {@link IllegalArgumentException} if they are malformed. */
+public final class LinkCodec {
+    private static final int INSTALL = 0;
+    private static final int READ = 1;
+    private static final int ACKNOWLEDGE = 2;
+
+    private static final int MAX_PARTITIONS = 65_536;
+
+    private LinkCodec() {}
+
+    // ---------------------------------------------------------------- within a site
+
+    public static void writeFeedRequest(ByteWriter out, FeedRequest request) {
+        out.writePartition(request.partition());
+        if (request instanceof FeedRequest.Install install) {
+            out.writeByte(INSTALL);
+            SiteCodec.writePlan(out, install.plan());
+            SiteCodec.writeSite(out, install.self());
+        } else if (request instanceof FeedRequest.Read read) {
+            out.writeByte(READ);
+            out.writeFixed(read.planHash());
+            read.cursor().write(out);
+        } else if (request instanceof FeedRequest.Acknowledge ack) {
+            out.writeByte(ACKNOWLEDGE);
+            out.writeFixed(ack.planHash());
+            SiteCodec.writeSite(out, ack.site());
+            out.writeBallot(ack.receipt().ballot());
+            out.writeVarint(ack.receipt().round());
+        }
+    }
+
+    public static FeedRequest readFeedRequest(ByteReader in) {
+        int partition = in.readPartition();
+        return switch (in.readByte()) {
+            case INSTALL -> new FeedRequest.Install(partition, SiteCodec.readPlan(in), SiteCodec.readSite(in));
+            case READ -> new FeedRequest.Read(partition, in.readFixedLong(), FeedCursor.read(in));
+            case ACKNOWLEDGE ->
+                new FeedRequest.Acknowledge(
+                        partition,
+                        in.readFixedLong(),
+                        SiteCodec.readSite(in),
+                        new PartitionSharing.Receipt(in.readBallot(), in.readVarint()));
+            default -> throw ByteReader.malformed("unknown request of a link");
+        };
+    }
+
+    public static void writePage(ByteWriter out, FeedPage page) {
+        SiteCodec.writeMap(out, page.rows(), ByteWriter::writeBytes, SiteCodec::writeRow);
+        page.cursor().write(out);
+        out.writeBoolean(page.complete());
+    }
+
+    public static FeedPage readPage(ByteReader in) {
+        return new FeedPage(
+                SiteCodec.readMap(in, ByteReader::readBytes, SiteCodec::readRow),
+                FeedCursor.read(in),
+                in.readBoolean());
+    }
+
+    // ---------------------------------------------------------------- between sites
+
+    public static void writePull(ByteWriter out, PullSource.Request request) {
+        out.writeVarint(request.planVersion());
+        out.writeFixed(request.planHash());
+        SiteCodec.writeSite(out, request.source());
+        out.writeString(request.cluster());
+        SiteCodec.writeSite(out, request.target());
+        out.writeList(request.cursors(), (to, cursor) -> cursor.write(to));
+    }
+
+    public static PullSource.Request readPull(ByteReader in) {
+        return new PullSource.Request(
+                in.readVarint(SitePlan.MAX_VERSION),
+                in.readFixedLong(),
+                SiteCodec.readSite(in),
+                in.readString(),
+                SiteCodec.readSite(in),
+                in.readList(1, FeedCursor::read));
+    }
+
+    public static void writePulled(ByteWriter out, PullSource.Response response) {
+        out.writeVarint(response.round());
+        out.writeList(response.received(), ByteWriter::writeBallot);
+        out.writeVarint(response.partitions());
+        SiteCodec.writeMap(out, response.pages(), ByteWriter::writePartition, LinkCodec::writePage);
+        out.writeOptional(response.failure(), ByteWriter::writeString);
+    }
+
+    public static PullSource.Response readPulled(ByteReader in) {
+        return new PullSource.Response(
+                in.readVarint(),
+                in.readList(1, ByteReader::readBallot),
+                in.readVarint(MAX_PARTITIONS),
+                SiteCodec.readMap(in, ByteReader::readPartition, LinkCodec::readPage),
+                in.readOptional(ByteReader::readString));
+    }
+}

@@ -1,0 +1,83 @@
+package io.trivet.core.sites;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Derives the next plan from the offers of all its sites. Each site computes the same result, so none needs the right
+ * to change another.
+ */
+public final class PlanAgreement {
+    private static final Comparator<SitePlan> NEWEST_LAST = Comparator.<SitePlan, Boolean>comparing(
+                    plan -> !plan.isEmpty())
+            .thenComparingInt(SitePlan::version)
+            .thenComparingLong(SitePlan::hash);
+
+    private PlanAgreement() {}
+
+    /**
+     * @param offers of all sites of the proposal, by the name under which they were asked
+     * @throws IllegalArgumentException with a reason for the operator, if the sites do not agree
+     */
+    public static SitePlan agree(SiteProposal wanted, SortedMap<String, SiteOffer> offers) {
+        Map<String, String> clusters = new TreeMap<>();
+        offers.forEach((name, offer) -> {
+            SiteProposal theirs = offer.proposal();
+            SitePlan.require(
+                    !theirs.equals(SiteProposal.NONE),
+                    "The site " + name + " has no plan yet. Apply the same plan there.");
+            SitePlan.require(
+                    theirs.self().equals(name),
+                    "The URL of the site " + name + " leads to the site " + theirs.self()
+                            + ". Correct the URL or the name.");
+            SitePlan.require(
+                    theirs.agreesWith(wanted),
+                    "The site " + name + " has other sites or prefixes in its plan. Apply the same plan at each site.");
+            clusters.put(name, theirs.cluster());
+        });
+        List<SitePlan> plans = offers.values().stream().map(SiteOffer::plan).toList();
+        SitePlan newest = Collections.max(plans, NEWEST_LAST);
+        int version = plans.stream().mapToInt(SitePlan::version).max().orElseThrow();
+        SitePlan next =
+                new SitePlan(version, remaining(newest, offers), newest.prefixes()).next(clusters, wanted.homes());
+        boolean exists = next.sites().equals(newest.sites())
+                && next.prefixes().equals(newest.prefixes())
+                && plans.stream().allMatch(plan -> plan.version() < newest.version() || plan.equals(newest));
+        offers.values().forEach(offer -> requireNoStaleCopies(offer, next));
+        return exists ? newest : next;
+    }
+
+    /** A site that has gone on without the others has purged tombstones that they lack. It must join again (L10). */
+    private static SortedMap<SiteId, String> remaining(SitePlan newest, Map<String, SiteOffer> offers) {
+        SortedMap<SiteId, String> sites = new TreeMap<>(newest.sites());
+        sites.keySet().removeIf(site -> {
+            SitePlan own = offers.getOrDefault(site.name(), SiteOffer.NONE).plan();
+            return own.version() >= site.joinedIn()
+                    && newest.sites().keySet().stream().anyMatch(own::hasRemoved);
+        });
+        return sites;
+    }
+
+    /** After a break, a site's copies count as its own writes. They would bring deleted keys back (L10). */
+    private static void requireNoStaleCopies(SiteOffer offer, SitePlan next) {
+        String cluster = offer.proposal().cluster();
+        SiteId after = next.siteOf(cluster).orElseThrow();
+        offer.plan().siteOf(cluster).ifPresent(before -> {
+            for (SitePlan.Prefix old : offer.plan().prefixes()) {
+                boolean interrupted = next.prefixes().stream()
+                        .anyMatch(prefix -> prefix.start().equals(old.start())
+                                && prefix.sharedSince(after) != old.sharedSince(before));
+                SitePlan.require(
+                        !interrupted,
+                        "The site " + after.name() + " was unlinked, so its keys in '"
+                                + old.start().text()
+                                + "' may be outdated. Run 'trivet sites leave' there, delete its shared keys,"
+                                + " and apply the plan there again.");
+            }
+        });
+    }
+}

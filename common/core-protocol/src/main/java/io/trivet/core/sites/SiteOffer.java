@@ -1,0 +1,40 @@
+package io.trivet.core.sites;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+
+/** The plan that a site follows, and the one that its operator wants. A site stores both, and shows them to others. */
+public record SiteOffer(SitePlan plan, SiteProposal proposal) {
+    public static final SiteOffer NONE = new SiteOffer(SitePlan.NONE, SiteProposal.NONE);
+
+    public Bytes encode() {
+        return SiteCodec.encode(this, (out, offer) -> {
+            SiteCodec.writePlan(out, plan);
+            out.writeString(proposal.self());
+            out.writeString(proposal.cluster());
+            SiteCodec.writeMap(
+                    out,
+                    proposal.urls(),
+                    ByteWriter::writeString,
+                    (to, urls) -> to.writeList(urls, ByteWriter::writeString));
+            SiteCodec.writeMap(
+                    out,
+                    proposal.homes(),
+                    ByteWriter::writeString,
+                    (to, home) -> to.writeOptional(home, ByteWriter::writeString));
+        });
+    }
+
+    public static SiteOffer decode(Bytes bytes) {
+        return SiteCodec.decode(bytes, in -> new SiteOffer(SiteCodec.readPlan(in), readProposal(in)));
+    }
+
+    private static SiteProposal readProposal(ByteReader in) {
+        return new SiteProposal(
+                in.readString(),
+                in.readString(),
+                SiteCodec.readMap(in, ByteReader::readString, from -> from.readList(1, ByteReader::readString)),
+                SiteCodec.readMap(in, ByteReader::readString, from -> from.readOptional(ByteReader::readString)));
+    }
+}

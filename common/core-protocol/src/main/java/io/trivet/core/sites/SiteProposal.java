@@ -1,0 +1,50 @@
+package io.trivet.core.sites;
+
+import io.trivet.core.topology.ClusterMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The plan that an operator wants at one site. It takes effect once all its sites have the same proposal.
+ *
+ * @param self the name of this site
+ * @param cluster the identity that this cluster had when the operator applied the proposal
+ * @param urls how this site reaches each site. Other sites may use other URLs.
+ * @param homes the shared prefixes, each with the name of its home, if it has one
+ */
+public record SiteProposal(
+        String self, String cluster, SortedMap<String, List<String>> urls, SortedMap<String, Optional<String>> homes) {
+    public static final SiteProposal NONE = new SiteProposal("", "", new TreeMap<>(), new TreeMap<>());
+
+    /** A restore or a recovery changes the identity, because the cluster may have lost writes (L10). */
+    public static String identityOf(ClusterMap map) {
+        return map.clusterId() + "/" + map.recoveredInVersion();
+    }
+
+    /** Returns the proposal of a site that shares nothing. */
+    public static SiteProposal alone(String self, String cluster) {
+        return new SiteProposal(self, cluster, new TreeMap<>(Map.of(self, List.of())), new TreeMap<>());
+    }
+
+    /** Throws an {@link IllegalArgumentException} with a reason for the operator, if this cannot follow the plan. */
+    public void checkAfter(SitePlan plan) {
+        SitePlan.require(
+                urls.containsKey(self), "The plan has no site '" + self + "'. Its sites are " + urls.keySet() + ".");
+        Map<String, String> clusters = new TreeMap<>();
+        urls.keySet().forEach(site -> clusters.put(site, site.equals(self) ? cluster : site));
+        plan.next(clusters, homes);
+    }
+
+    public boolean agreesWith(SiteProposal other) {
+        return urls.keySet().equals(other.urls.keySet()) && homes.equals(other.homes);
+    }
+
+    public boolean isMetBy(SitePlan plan) {
+        return plan.siteOf(cluster).isPresent()
+                && plan.sites().keySet().stream().map(SiteId::name).toList().equals(List.copyOf(urls.keySet()))
+                && plan.homes().equals(homes);
+    }
+}

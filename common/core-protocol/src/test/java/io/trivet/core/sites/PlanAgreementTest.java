@@ -1,0 +1,116 @@
+package io.trivet.core.sites;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PlanAgreementTest {
+    private final SortedMap<String, SiteOffer> offers = new TreeMap<>();
+
+    private void propose(String site, String cluster, String home, String... sites) {
+        SortedMap<String, List<String>> urls = new TreeMap<>();
+        Stream.of(sites).forEach(name -> urls.put(name, List.of("https://" + name + ".from." + site)));
+        propose(new SiteProposal(site, cluster, urls, new TreeMap<>(Map.of("locks/", Optional.of(home)))));
+    }
+
+    private void propose(SiteProposal proposal) {
+        SitePlan plan = offers.getOrDefault(proposal.self(), SiteOffer.NONE).plan();
+        offers.put(proposal.self(), SiteOffer.decode(new SiteOffer(plan, proposal).encode()));
+    }
+
+    private SitePlan agree(String site) {
+        SiteProposal wanted = offers.get(site).proposal();
+        SortedMap<String, SiteOffer> asked = new TreeMap<>();
+        wanted.urls().keySet().forEach(name -> asked.put(name, offers.getOrDefault(name, SiteOffer.NONE)));
+        SitePlan plan = PlanAgreement.agree(wanted, asked);
+        offers.put(site, new SiteOffer(plan, wanted));
+        return plan;
+    }
+
+    private void proposeAtBoth(String home) {
+        propose("eu", "1", home, "eu", "us");
+        propose("us", "2", home, "eu", "us");
+    }
+
+    private void assertAgreed(String versionAndSites) {
+        SitePlan plan = agree("eu");
+        assertEquals(versionAndSites, plan.version() + " " + plan.sites().keySet());
+        assertEquals(plan, agree("us"));
+        assertEquals(plan, agree("eu"));
+    }
+
+    private void assertWaits(String site, String reason) {
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> agree(site)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @BeforeEach
+    void link() {
+        proposeAtBoth("eu");
+        assertAgreed("1 [eu.1, us.1]");
+    }
+
+    @Test
+    void aChangeWaitsForEverySite() {
+        propose("us", "2", "us", "eu", "us");
+        assertWaits("us", "The site eu has other sites or prefixes");
+        propose("eu", "1", "us", "eu", "us");
+        assertAgreed("2 [eu.1, us.1]");
+    }
+
+    @Test
+    void aRestoredSiteJoinsUnderANewId() {
+        offers.remove("us");
+        assertWaits("eu", "The site us has no plan yet");
+        propose("us", "3", "eu", "eu", "us");
+        assertAgreed("2 [eu.1, us.2]");
+    }
+
+    @Test
+    void aWrongUrlIsNoticed() {
+        offers.put("us", offers.get("eu"));
+        assertWaits("eu", "leads to the site eu");
+    }
+
+    @Test
+    void aRemovedSiteMustLeaveBeforeItReturns() {
+        propose("us", "2", "us", "us");
+        agree("us");
+        proposeAtBoth("us");
+        assertWaits("us", "The site eu was unlinked");
+        assertWaits("eu", "The site eu was unlinked");
+
+        propose(SiteProposal.alone("eu", "1"));
+        assertTrue(agree("eu").isEmpty());
+        proposeAtBoth("us");
+        assertAgreed("3 [eu.3, us.1]");
+    }
+
+    @Test
+    void aSiteThatHasLeftUnnoticedGetsANewId() {
+        propose(SiteProposal.alone("us", "2"));
+        agree("us");
+        proposeAtBoth("eu");
+        assertAgreed("3 [eu.1, us.3]");
+    }
+
+    @Test
+    void twoSitesThatHaveRemovedEachOtherDoNotMerge() {
+        propose("eu", "1", "eu", "eu");
+        propose("us", "2", "us", "us");
+        agree("eu");
+        agree("us");
+        proposeAtBoth("eu");
+        assertWaits("eu", "was unlinked");
+    }
+}
