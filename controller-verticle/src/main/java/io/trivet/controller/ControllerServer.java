@@ -1,6 +1,7 @@
 package io.trivet.controller;
 
 import io.trivet.console.Console;
+import io.trivet.controller.sites.SiteManager;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.AdminCommand;
@@ -30,6 +31,7 @@ final class ControllerServer implements LineageSource {
     private final GatewayServer server;
     private final ControllerCandidacy candidacy;
     private final ClusterMapManager mapManager;
+    private final SiteManager sites;
     private final Console console;
     private final Map<UUID, DatabaseLineage> lineages = new ConcurrentHashMap<>();
 
@@ -52,6 +54,7 @@ final class ControllerServer implements LineageSource {
                 bootstrap,
                 new MapMaintenance(discovery, server.availability(), settings.plan()),
                 candidacy);
+        this.sites = new SiteManager(vertx, scheduler, server, settings.sites(), mapManager::isLeading);
         this.console = new Console(vertx, server, settings.console(), scheduler);
         membership.onHeartbeat((node, heartbeat) -> heartbeat.lineage().ifPresent(this::recordLineage));
     }
@@ -63,6 +66,7 @@ final class ControllerServer implements LineageSource {
                 .compose(free -> server.listen())
                 .compose(listening -> membership.join(this::heartbeat))
                 .onSuccess(joined -> mapManager.start())
+                .onSuccess(joined -> sites.start())
                 .onSuccess(joined -> console.start());
     }
 

@@ -1,6 +1,7 @@
 package io.trivet.controller;
 
 import io.trivet.console.ConsoleSettings;
+import io.trivet.controller.sites.SiteSettings;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.server.ServerSettings;
@@ -14,7 +15,11 @@ import java.util.Optional;
 
 /** The settings of a controller. Most of its own settings matter only when the cluster is bootstrapped. */
 record ControllerSettings(
-        ServerSettings server, ClusterBootstrap.Settings bootstrap, Planner.Settings plan, ConsoleSettings console) {
+        ServerSettings server,
+        ClusterBootstrap.Settings bootstrap,
+        Planner.Settings plan,
+        ConsoleSettings console,
+        SiteSettings sites) {
     private static final int PARTITIONS_PER_WORKER = 5;
     private static final int MIN_DEFAULT_PARTITIONS = 128;
 
@@ -98,7 +103,8 @@ record ControllerSettings(
                     WRITE_QUORUM),
             List.of(QUORUM_IS_MAJORITY, REPLICAS_ARE_ODD, MAP_VOTERS_ARE_ODD));
 
-    static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP, ConsoleSettings.GROUP);
+    static final List<SettingGroup> GROUPS =
+            ServerSettings.groupsWith(GROUP, SiteSettings.GROUP, ConsoleSettings.GROUP);
 
     /** With fewer than five partitions for each worker, one more partition is a noticeably higher load. */
     private static int defaultPartitions(int workers) {
@@ -123,6 +129,7 @@ record ControllerSettings(
                                 configuration.get(REPLICAS),
                                 configuration.get(LEADER_ZONES).orElse(List.of())),
                         configuration.get(MAX_PARTITION_MOVES)),
-                ConsoleSettings.read(configuration));
+                ConsoleSettings.read(configuration),
+                SiteSettings.read(configuration));
     }
 }

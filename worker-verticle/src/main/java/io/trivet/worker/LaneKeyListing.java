@@ -9,8 +9,8 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.sites.SitePlan;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;
@@ -114,7 +114,7 @@ final class LaneKeyListing {
     private static NavigableSet<Bytes> dirtyKeys(Collection<Leader> leaders, Bytes prefix, Bytes after) {
         return leaders.stream()
                 .flatMap(leader -> leader.cache().dirtyKeys().stream())
-                .filter(key -> key.compareTo(after) > 0 && !key.equals(PurgeWatermark.KEY) && key.startsWith(prefix))
+                .filter(key -> key.compareTo(after) > 0 && !SitePlan.isInternal(key) && key.startsWith(prefix))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

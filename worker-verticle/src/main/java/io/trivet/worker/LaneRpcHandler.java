@@ -12,6 +12,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.link.LaneFeeds;
+import io.trivet.core.link.LinkSettings;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
@@ -29,6 +31,7 @@ final class LaneRpcHandler implements RpcHandler {
     private final LaneKeyListing keyListing;
     private final ChangeFeed changeFeed;
     private final LaneBackups backups;
+    private final LaneFeeds feeds;
     private final LargeValueSizes valueSizes = new LargeValueSizes();
     private final Map<UUID, DatabaseLineage> seenLineages = new HashMap<>();
 
@@ -37,6 +40,7 @@ final class LaneRpcHandler implements RpcHandler {
         this.keyListing = keyListing;
         this.changeFeed = changeFeed;
         this.backups = backups;
+        this.feeds = new LaneFeeds(lane::replicas, LinkSettings.DEFAULTS);
     }
 
     @Override
@@ -59,6 +63,8 @@ final class LaneRpcHandler implements RpcHandler {
             return changeFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
         } else if (request instanceof RpcRequest.Backup backup) {
             return backups.handle(backup.request()).map(RpcResponse.BackupPart::new);
+        } else if (request instanceof RpcRequest.Feed feed) {
+            return feeds.handle(feed.request()).map(RpcResponse.FeedPart::new);
         } else if (request instanceof RpcRequest.Ping) {
             return Future.succeededFuture(new RpcResponse.Ok());
         }

@@ -69,7 +69,7 @@ final class LaneVerticle extends VerticleBase {
         RpcEndpoint endpoint = membership.openEndpoint(
                 EventBusAddresses.laneEndpoint(index), context, scheduler, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);
-        lane.setStepClient(gateway.openStepClient(scheduler, endpoint));
+        lane.setStepClient(gateway.openGateway(scheduler, endpoint)::sendStep);
         ServerMetrics.registerEndpoint(gateway.metrics(), endpoint.name(), endpoint.metrics());
         vertx.setPeriodic(REPORT_INTERVAL_MILLIS, tick -> statusListener.accept(status()));
         vertx.setPeriodic(PROBE_INTERVAL_MILLIS, tick -> lane.probe());

@@ -38,11 +38,16 @@ import io.trivet.http.server.Route.Kind;
 import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
+import io.trivet.http.site.CausalSessions;
+import io.trivet.http.site.HomeAdvice;
+import io.trivet.http.site.LinkEndpoints;
+import io.trivet.http.site.PlanEndpoints;
 import io.trivet.http.transaction.TransactionEndpoint;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -50,6 +55,7 @@ import java.util.function.Supplier;
 final class ApiRoutes {
     private static final int NO_BODY = 0;
     private static final int MAX_RECOVER_BYTES = 64 << 10;
+    private static final String KEY = "/v1/kv/{key}";
 
     private final Vertx vertx;
     private final Scheduler scheduler;
@@ -64,6 +70,8 @@ final class ApiRoutes {
     private final AcksAllWaiter replication;
     private final JsonParserThread parser;
     private final TransactionEndpoint transactions;
+    private final CausalSessions sessions;
+    private final HomeAdvice homes;
     private final ApiRouter router;
 
     ApiRoutes(
@@ -87,6 +95,8 @@ final class ApiRoutes {
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
         this.transactions = new TransactionEndpoint(service, backend.transactions(), parser, shared.transactions);
+        this.sessions = new CausalSessions(backend, scheduler);
+        this.homes = new HomeAdvice(backend);
     }
 
     void addAll(byte[] openApi) {
@@ -97,27 +107,29 @@ final class ApiRoutes {
         addClusterStatus();
         addAdminCommands();
         addBackups();
+        addSites();
         addProbes(openApi);
     }
 
     private void addNativeApi() {
         KeyEndpoints keys = new KeyEndpoints(service, replication);
-        String key = "/v1/kv/{key}";
+
         noticing(
                 Disconnects.NOTICED_WHILE_WAITING,
                 GET,
-                key,
-                new LongPollEndpoint(keys::get, KeyEndpoints::key, watchService, vertx),
+                KEY,
+                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, watchService, vertx),
                 "consistency",
                 "worker",
+                "versions",
                 "timeout",
                 "wait");
-        data(PUT, key, settings.sizes().value(), keys::put, "ttl", "acks", "timeout");
-        data(DELETE, key, keys::delete, "timeout");
+        data(PUT, KEY, settings.sizes().value(), inSession(KeyEndpoints::put), "ttl", "acks", "timeout");
+        data(DELETE, KEY, inSession(KeyEndpoints::delete), "timeout");
         data(
                 POST,
-                key + "/increment",
-                keys::postIncrement,
+                KEY + "/increment",
+                inSession(KeyEndpoints::postIncrement),
                 "by",
                 "acks",
                 "timeout",
@@ -125,7 +137,7 @@ final class ApiRoutes {
                 "touch",
                 "ttl",
                 "max");
-        data(POST, key, keys::post, "increment", "touch", "ttl", "max", "acks", "timeout");
+        data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "max", "acks", "timeout");
         data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "timeout");
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");
@@ -138,8 +150,15 @@ final class ApiRoutes {
                 "timeout");
         data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
-        router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, watch)
+        router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, CausalSessions.refuseIn(watch))
                 .withParameters("prefix", "values", "since", "heartbeat"));
+    }
+
+    private Endpoint inSession(BiFunction<KeyEndpoints, ApiRequest, Future<ApiResponse>> method) {
+        return sessions.allowIn(through -> {
+            KeyEndpoints keys = new KeyEndpoints(new KeyValueService(through, settings), replication);
+            return request -> method.apply(keys, request);
+        });
     }
 
     private void addLocks() {
@@ -230,6 +249,17 @@ final class ApiRoutes {
         admin(POST, "/v1/restore", NO_BODY, backups::prepareRestore, "timeout");
     }
 
+    private void addSites() {
+        PlanEndpoints plans = new PlanEndpoints(backend, scheduler);
+        router.add(Route.of(GET, "/v1/sites", Kind.STATUS, Privilege.MONITOR, plans::status));
+        admin(PUT, "/v1/sites/plan", PlanEndpoints.MAX_PLAN_BYTES, plans::apply, "site", "keep_keys");
+        admin(DELETE, "/v1/sites/plan", NO_BODY, plans::leave);
+        LinkEndpoints links = new LinkEndpoints(backend);
+        router.add(Route.of(GET, LinkEndpoints.OFFER_PATH, Kind.STATUS, Privilege.LINK, links::offer));
+        router.add(Route.of(POST, LinkEndpoints.PULL_PATH, Kind.STATUS, Privilege.LINK, links::pull)
+                .withBodyLimit(LinkEndpoints.MAX_PULL_BYTES));
+    }
+
     private void addProbes(byte[] openApi) {
         MonitoringEndpoints probes = new MonitoringEndpoints(backend.telemetry(), openApi);
         withoutToken("/health/live", probes::live);
@@ -247,16 +277,17 @@ final class ApiRoutes {
     }
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {
-        router.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
-                .withParameters(parameters)
-                .withBodyLimit(maxBodyBytes));
+        router.add(dataRoute(method, path, endpoint).withParameters(parameters).withBodyLimit(maxBodyBytes));
     }
 
     private void noticing(
             Disconnects disconnects, HttpMethod method, String path, Endpoint endpoint, String... parameters) {
-        router.add(Route.of(method, path, Kind.DATA, Privilege.KEYS, endpoint)
-                .withParameters(parameters)
-                .withDisconnects(disconnects));
+        router.add(dataRoute(method, path, endpoint).withParameters(parameters).withDisconnects(disconnects));
+    }
+
+    private Route dataRoute(HttpMethod method, String path, Endpoint endpoint) {
+        Endpoint checked = path.startsWith(KEY) ? endpoint : CausalSessions.refuseIn(endpoint);
+        return Route.of(method, path, Kind.DATA, Privilege.KEYS, method.equals(GET) ? checked : homes.addTo(checked));
     }
 
     private void admin(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {

@@ -40,6 +40,8 @@ tags:
     description: Admin commands
   - name: backups
     description: The requests of `trivet backup` and `trivet restore`
+  - name: sites
+    description: Linked sites
   - name: node
     description: The health and metrics of this node
 paths:
@@ -57,7 +59,13 @@ paths:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Seen'
+        - name: versions
+          in: query
+          description: Returns all versions of a conflict between linked sites as JSON, instead of the value
+          schema: { type: string, const: '' }
+          allowEmptyValue: true
         - name: wait
           in: query
           description: |
@@ -74,6 +82,7 @@ paths:
             Trivet-Version: { $ref: '#/components/headers/Version' }
             Trivet-Fencing-Number: { $ref: '#/components/headers/FencingNumber' }
             Trivet-Clock: { $ref: '#/components/headers/Clock' }
+            Trivet-Conflicts: { $ref: '#/components/headers/Conflicts' }
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Consistency: { $ref: '#/components/headers/Consistency' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
@@ -81,6 +90,9 @@ paths:
           content:
             '*/*':
               example: hello
+            application/json:
+              schema:
+                anyOf: [{ $ref: '#/components/schemas/KeyVersions' }, { description: A value that was stored as JSON }]
         '304':
           description: The value matches If-None-Match
         '400': { $ref: '#/components/responses/Malformed' }
@@ -100,6 +112,7 @@ paths:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         content:
@@ -126,9 +139,11 @@ paths:
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
         '400': { $ref: '#/components/responses/Malformed' }
         '408': { $ref: '#/components/responses/TooSlow' }
+        '409': { $ref: '#/components/responses/NeedsHome' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -140,6 +155,7 @@ paths:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '204':
@@ -151,6 +167,7 @@ paths:
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -179,6 +196,7 @@ paths:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200': { $ref: '#/components/responses/CounterUpdated' }
@@ -187,6 +205,7 @@ paths:
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '409': { $ref: '#/components/responses/NotIncremented' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -220,6 +239,7 @@ paths:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200': { $ref: '#/components/responses/CounterUpdated' }
@@ -228,6 +248,7 @@ paths:
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '409': { $ref: '#/components/responses/NotIncremented' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -620,6 +641,7 @@ paths:
               schema: { $ref: '#/components/schemas/Problem' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -659,6 +681,7 @@ paths:
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -676,6 +699,7 @@ paths:
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -714,6 +738,7 @@ paths:
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -732,6 +757,7 @@ paths:
         '400': { $ref: '#/components/responses/Malformed' }
         '404': { $ref: '#/components/responses/NoSuchKey' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -809,6 +835,7 @@ paths:
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -833,6 +860,7 @@ paths:
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/Encoded' }
+        '421': { $ref: '#/components/responses/NotAtHome' }
         '422': { $ref: '#/components/responses/Reused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
@@ -901,7 +929,7 @@ paths:
                 required: [name, role, read, write, authenticated_by]
                 properties:
                   name: { type: string }
-                  role: { type: string, enum: [client, viewer, backup, operator] }
+                  role: { type: string, enum: [client, viewer, backup, site, operator] }
                   read: { type: array, items: { type: string } }
                   write: { type: array, items: { type: string } }
                   authenticated_by: { type: string }
@@ -1212,6 +1240,81 @@ paths:
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+  /v1/sites:
+    get:
+      tags: [sites]
+      operationId: getSites
+      summary: Show the plan and the links of this site
+      responses:
+        '200': { $ref: '#/components/responses/Sites' }
+        '503': { $ref: '#/components/responses/NotDone' }
+  /v1/sites/plan:
+    put:
+      tags: [sites]
+      operationId: applySitePlan
+      summary: Apply a plan at this site
+      description: |
+        The plan takes effect once it has been applied at each of its sites. Their URLs may differ. You can safely
+        repeat this request.
+      parameters:
+        - name: site
+          in: query
+          description: The name of this cluster in the plan. Only the first request needs it.
+          schema: { type: string }
+          example: eu
+        - name: keep_keys
+          in: query
+          description: Shares the keys that this site already has in new prefixes
+          schema: { type: boolean, default: false }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/SitePlan' }
+            example:
+              sites: { eu: ['https://eu.example:8000'], us: ['https://us.example:8000'] }
+              prefixes: { profiles/: {}, locks/: { home: eu } }
+      responses:
+        '200': { $ref: '#/components/responses/Sites' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/PlanRefused' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+    delete:
+      tags: [sites]
+      operationId: leaveSites
+      summary: Stop sharing keys with other sites
+      description: The shared keys stay here as ordinary keys. You can safely repeat this request.
+      responses:
+        '200': { $ref: '#/components/responses/Sites' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+  /v1/sites/offer:
+    get:
+      tags: [sites]
+      operationId: getSiteOffer
+      summary: Show another site the plan of this site
+      description: Only controllers call this. The format is internal.
+      responses:
+        '200': { description: The plan in effect and the applied plan }
+        '503': { $ref: '#/components/responses/NotDone' }
+  /v1/sites/pull:
+    post:
+      tags: [sites]
+      operationId: pullSharedKeys
+      summary: Send another site the changes of the shared keys
+      description: Only controllers call this. The format is internal.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+      responses:
+        '200': { description: Changed keys with their versions }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/PlanRefused' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '503': { $ref: '#/components/responses/NotDone' }
   /v1/leave:
     post:
       tags: [admin]
@@ -1472,8 +1575,9 @@ components:
       name: consistency
       in: query
       description: |
-        `linearizable` sees every acknowledged write. `session` (or `causal`) never returns an older value than you have
+        `linearizable` sees every acknowledged write. `session` never returns an older value than you have
         seen. `local` reads one worker's database; the value may be stale or never acknowledged.
+        At `/v1/kv/{key}`, `causal` means `Trivet-Session: new`, unless you send that header.
       schema: { enum: [linearizable, session, causal, local], default: linearizable }
     Worker:
       name: worker
@@ -1550,6 +1654,14 @@ components:
       in: header
       description: With `consistency=session`, the last ETag that you have seen for this key
       schema: { type: string }
+    Session:
+      name: Trivet-Session
+      in: header
+      description: |
+        `new` starts a causal session across linked sites. The response has a token in the same header. Send that token
+        with the next request, to any site. Separate the tokens of concurrent requests with commas.
+      schema: { type: string }
+      example: eu.1:42
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -1579,6 +1691,9 @@ components:
       description: The vector clock, as JSON
       schema: { type: string }
       example: '{"local":7}'
+    Conflicts:
+      description: The number of further versions, if linked sites have written the key concurrently
+      schema: { type: integer, minimum: 1 }
     Replica:
       description: The worker that answered
       schema: { type: string }
@@ -1779,6 +1894,26 @@ components:
           example:
             map_version: 12
             progress: { moving: 0, waiting: 96, under_replicated: 0, unavailable: 0, done_per_second: 0 }
+    Sites:
+      description: The plan and the links of this site
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Sites' }
+    PlanRefused:
+      description: The plan does not fit this site. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+    NotAtHome:
+      description: Another site is the home of this key. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+    NeedsHome:
+      description: A shared prefix without a home does not allow this request. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
     CommandRefused:
       description: The command was refused, and `detail` gives the reason. Nothing was changed.
       content:
@@ -1932,6 +2067,8 @@ components:
         title: { type: string }
         status: { type: integer }
         detail: { type: string, description: The cause and the next step }
+        home: { type: string, description: The site that may write the key }
+        home_urls: { type: array, items: { type: string } }
         outcome:
           enum: [not-done, unknown]
           description: In 5xx responses, whether the request may have taken effect
@@ -1979,6 +2116,9 @@ components:
         - urn:trivet:problem:lock-timeout
         - urn:trivet:problem:not-a-lock
         - urn:trivet:problem:not-at-home
+        - urn:trivet:problem:needs-home
+        - urn:trivet:problem:plan-refused
+        - urn:trivet:problem:site-behind
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused
         - urn:trivet:problem:command-outdated
@@ -2218,6 +2358,66 @@ components:
         unavailable: { type: integer, description: Partitions without a quorum of live replicas; their keys get 503 }
         done_per_second: { type: number, description: The rate of completed moves over the last minute }
         seconds_left: { type: integer, description: The estimated time for all moves; absent if unknown }
+    KeyVersions:
+      type: object
+      required: [etag, clock, versions]
+      properties:
+        etag: { $ref: '#/components/schemas/Etag' }
+        clock: { $ref: '#/components/schemas/Clock' }
+        versions:
+          type: array
+          description: The latest version comes first
+          items:
+            type: object
+            required: [site, count, modified_at, type, value]
+            properties:
+              site: { type: string, description: The id of the site that wrote this version }
+              count: { type: integer, format: int64, description: "That site's entry in the clock after the write" }
+              modified_at: { type: string, format: date-time }
+              expires_at: { type: string, format: date-time }
+              type: { type: string }
+              value: { $ref: '#/components/schemas/Value' }
+    SharedPrefixes:
+      type: object
+      maxProperties: 100
+      additionalProperties:
+        type: object
+        properties:
+          home: { type: string, description: The only site that may write the prefix }
+    SitePlan:
+      type: object
+      required: [sites, prefixes]
+      properties:
+        sites:
+          type: object
+          maxProperties: 5
+          additionalProperties: { type: array, minItems: 1, maxItems: 10, items: { type: string, format: uri } }
+        prefixes: { $ref: '#/components/schemas/SharedPrefixes' }
+    Sites:
+      type: object
+      required: [state, links]
+      properties:
+        state: { enum: [none, waiting, active] }
+        reason: { type: string, description: Why the applied plan is not in effect yet }
+        site: { type: string, description: The name of this site }
+        proposal: { $ref: '#/components/schemas/SitePlan' }
+        plan:
+          type: object
+          description: The plan in effect
+          properties:
+            version: { type: integer }
+            sites: { type: array, items: { type: string } }
+            prefixes: { $ref: '#/components/schemas/SharedPrefixes' }
+        links:
+          type: array
+          items:
+            type: object
+            required: [site, state, lag_ms]
+            properties:
+              site: { type: string, description: The site from which this site pulls }
+              state: { enum: [up, catching-up, down] }
+              lag_ms: { type: integer, format: int64, description: This site has all that the other had so long ago }
+              error: { type: string }
     Recover:
       type: object
       required: [lost]
@@ -2287,7 +2487,7 @@ components:
               partitions: { type: integer }
     Clock:
       type: object
-      description: The number of writes from each site
+      description: The newest write of each site that the key has seen
       additionalProperties: { type: integer }
     Status:
       enum: [UP, SUSPECT, DOWN]

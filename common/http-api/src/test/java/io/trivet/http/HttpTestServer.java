@@ -113,7 +113,9 @@ final class HttpTestServer implements AutoCloseable {
                 backend,
                 cluster,
                 cluster,
-                (request, timeout) -> backups.send(request, timeout),
+                new Backend.LeaderCalls(
+                        (request, timeout) -> backups.send(request, timeout),
+                        request -> Future.failedFuture("no leader")),
                 backend,
                 workers::wallClock);
         hub = new WatchHub(

@@ -167,6 +167,7 @@ class OpenApiTest {
         for (String path : List.of(
                 "/v1/cluster",
                 "/v1/whoami",
+                "/v1/sites",
                 "/v1/workers",
                 "/v1/partitions?limit=3",
                 "/v1/routing",

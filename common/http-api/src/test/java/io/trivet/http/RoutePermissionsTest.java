@@ -10,6 +10,7 @@ import io.trivet.auth.Authenticator;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
+import io.trivet.auth.UserRole;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,10 @@ final class RoutePermissionsTest {
     private static final String EVERYONE = "client reader writer viewer auditor limited operator backup";
     private static final String VALUE = "7070707070";
     private static final String LEASE = UUID.randomUUID().toString();
-    private static final UserDirectory USERS = SampleUsers.directory(SampleUsers.ALL);
+    private static final User SITE = SampleUsers.user("site", UserRole.SITE, List.of(), List.of());
+    private static final List<User> ALL =
+            Stream.concat(SampleUsers.ALL.stream(), Stream.of(SITE)).toList();
+    private static final UserDirectory USERS = SampleUsers.directory(ALL);
     private static final HttpTestServer SERVER = new HttpTestServer(
             HttpApiSettings.DEFAULTS,
             WatchSettings.DEFAULTS,
@@ -102,6 +106,11 @@ final class RoutePermissionsTest {
             BACKUP_ALL GET /v1/backup
             BACKUP_ALL POST /v1/backup/done
             ADMIN POST /v1/restore
+            MONITOR GET /v1/sites
+            SHARE PUT /v1/sites/plan?site=a {"sites":{"a":["http://a"]},"prefixes":{"{key}-shared":{}}}
+            ADMIN DELETE /v1/sites/plan
+            LINK GET /v1/sites/offer
+            LINK POST /v1/sites/pull
             ADMIN POST /v1/rebalance
             ADMIN POST /rebalance
             ADMIN POST /v1/recover {"lost":["w4"]}
@@ -114,11 +123,13 @@ final class RoutePermissionsTest {
 
     /** The users who are allowed for the key {@code own-a}, and for the key {@code other-a}. */
     private enum Rule {
-        PUBLIC(EVERYONE, EVERYONE),
+        PUBLIC(EVERYONE + " site", EVERYONE + " site"),
         ANY_USER(EVERYONE, EVERYONE),
         MONITOR("viewer auditor limited operator", "viewer auditor limited operator"),
         ADMIN("limited operator", "limited operator"),
         READ("client reader viewer auditor limited operator backup", "auditor operator backup"),
+        SHARE("limited operator", "operator"),
+        LINK("limited operator site", "limited operator site"),
         READ_ALL("auditor operator backup", "auditor operator backup"),
         BACKUP("limited operator backup", "operator backup"),
         BACKUP_ALL("operator backup", "operator backup"),
@@ -191,12 +202,15 @@ final class RoutePermissionsTest {
                 assertRefused(401, sample, key);
                 assertRefused(401, sample, key, "Authorization: Bearer wrong");
             }
-            for (User user : SampleUsers.ALL) {
+            for (User user : ALL) {
                 if (allowed.contains(user.name())) {
                     storeKeys();
                     RawHttpResponse response = sample.send(key, as(user));
                     boolean asksToConfirm = sample.target.equals("/v1/recover") && response.status() == 409;
-                    assertTrue(response.status() / 100 == 2 || asksToConfirm, () -> user + ": " + response.text());
+                    boolean lacksBody = sample.target.equals("/v1/sites/pull") && response.status() == 400;
+                    assertTrue(
+                            response.status() / 100 == 2 || asksToConfirm || lacksBody,
+                            () -> user + ": " + response.text());
                     assertFalse(user == SampleUsers.WRITER && response.text().contains(VALUE));
                 } else {
                     assertRefused(403, sample, key, as(user));

@@ -5,6 +5,7 @@ import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.sites.SitePlan;
 import io.trivet.core.transaction.TransactionDriver;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
@@ -107,13 +108,14 @@ public final class GatewayLoop {
 
     private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint) {
         AddressLookup directory = node.membership.directory();
+        RpcLeaderClient leaders = new RpcLeaderClient(endpoint, node.cluster, directory);
         return new Backend(
                 new Backend.GatewayCalls(this::submit, this::run),
                 new ClusterKeyListing(endpoint, scheduler, node.cluster, directory, leaderSearch()),
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
                 new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
-                new RpcLeaderClient(endpoint, node.cluster, directory),
+                new Backend.LeaderCalls(leaders, leaders),
                 node.telemetry,
                 scheduler::wallClockMillis);
     }
@@ -142,7 +144,9 @@ public final class GatewayLoop {
 
     private Future<GatewayResult> submit(GatewayRequest operation) {
         Future<GatewayResult> submitted = gateway.submit(operation);
-        return operationListeners.isEmpty() ? submitted : submitted.onSuccess(result -> notifyListeners(operation));
+        return operationListeners.isEmpty() || SitePlan.isInternal(operation.key())
+                ? submitted
+                : submitted.onSuccess(result -> notifyListeners(operation));
     }
 
     private Future<TransactionOutcome> run(TransactionRequest transaction) {

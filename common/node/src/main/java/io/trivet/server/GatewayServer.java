@@ -1,7 +1,6 @@
 package io.trivet.server;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.consensus.protocol.StepClient;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.doctor.Doctor;
@@ -221,15 +220,15 @@ public final class GatewayServer {
     }
 
     /**
-     * Creates the gateway through which a lane's leaders resolve intents. It is apart from the clients' gateway, so
-     * that their load cannot shut it out. Call this on the lane's event loop.
+     * Creates a gateway for the node's own work, such as resolving intents. It is apart from the clients' gateway, so
+     * that their load cannot shut it out. Call this on the endpoint's event loop.
      */
-    public StepClient openStepClient(Scheduler scheduler, RpcEndpoint laneEndpoint) {
+    public Gateway openGateway(Scheduler scheduler, RpcEndpoint own) {
         Context context = vertx.getOrCreateContext();
-        Gateway gateway = GatewayLoop.createGateway(shared, scheduler, laneEndpoint);
+        Gateway gateway = GatewayLoop.createGateway(shared, scheduler, own);
         runOnMainLoop(
                 () -> GatewayLoop.followCluster(shared, gateway, task -> context.runOnContext(turn -> task.run())));
-        return gateway::sendStep;
+        return gateway;
     }
 
     private void startWarmUp() {

@@ -3,6 +3,9 @@ package io.trivet.server;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
+import io.trivet.core.link.FeedPage;
+import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.FeedTransport;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -12,11 +15,17 @@ import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** Calls the partitions' leaders by RPC, on behalf of this node's watchers and backups. */
-final class RpcLeaderClient implements ChangeSource, BackupTransport {
+/** Calls the partitions' leaders by RPC, on behalf of this node's watchers, backups and links. */
+final class RpcLeaderClient implements ChangeSource, BackupTransport, FeedTransport {
+    private static final long FEED_TIMEOUT_MILLIS = 2_000;
+
+    /** The leader may renew its ballot, and then confirms it. */
+    private static final int FEED_ROUND_TRIPS = 3;
+
     private final RpcEndpoint endpoint;
     private final ClusterInfo cluster;
     private final AddressLookup directory;
@@ -48,10 +57,25 @@ final class RpcLeaderClient implements ChangeSource, BackupTransport {
 
     @Override
     public Future<BackupResponse> send(BackupRequest request, long timeoutMillis) {
-        return map().flatMap(known -> leaderAddress(request.partition()))
-                .map(address -> endpoint.send(address, new RpcRequest.Backup(request), timeoutMillis)
-                        .onFailure(cause -> endpoint.suspect(address))
-                        .map(response -> ((RpcResponse.BackupPart) response).response()))
+        return send(request.partition(), new RpcRequest.Backup(request), timeoutMillis)
+                .map(response -> ((RpcResponse.BackupPart) response).response());
+    }
+
+    @Override
+    public Future<FeedPage> send(FeedRequest request) {
+        long timeoutMillis =
+                FEED_TIMEOUT_MILLIS + FEED_ROUND_TRIPS * cluster.roundTrips().longestMillis();
+        return send(request.partition(), new RpcRequest.Feed(request), timeoutMillis)
+                .map(response -> ((RpcResponse.FeedPart) response).page());
+    }
+
+    private Future<RpcResponse> send(int partition, RpcRequest request, long timeoutMillis) {
+        return map().flatMap(known -> leaderAddress(partition))
+                .map(address -> endpoint.send(address, request, timeoutMillis).onFailure(cause -> {
+                    if (!(cause instanceof RpcException.RemoteFailure)) {
+                        endpoint.suspect(address);
+                    }
+                }))
                 .orElseGet(() -> Future.failedFuture("the leader's address is unknown"));
     }
 }

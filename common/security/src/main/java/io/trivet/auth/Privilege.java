@@ -12,6 +12,8 @@ public enum Privilege {
     MONITOR,
     /** Takes backups. The user's prefixes then decide about the keys. */
     BACKUP,
+    /** Reads the plan and the shared keys, as a linked site does. */
+    LINK,
     /** Gives admin commands. */
     ADMIN
 }

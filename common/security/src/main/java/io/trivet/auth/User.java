@@ -12,6 +12,10 @@ public record User(String name, UserRole role, KeyPrefixes read, KeyPrefixes wri
     public static final User OF_TOKEN = new User("(token)", UserRole.OPERATOR, KeyPrefixes.ALL, KeyPrefixes.ALL);
 
     public User {
+        if (role == UserRole.SITE && !(read.equals(KeyPrefixes.NONE) && write.equals(KeyPrefixes.NONE))) {
+            throw new IllegalArgumentException(
+                    "the role site reads exactly the shared prefixes; remove the read and write prefixes");
+        }
         if ((role == UserRole.VIEWER || role == UserRole.BACKUP) && !write.equals(KeyPrefixes.NONE)) {
             throw new IllegalArgumentException(
                     "the role " + role.text() + " cannot write; remove the write prefixes or choose another role");

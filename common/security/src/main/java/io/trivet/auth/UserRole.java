@@ -8,18 +8,22 @@ public enum UserRole {
     CLIENT,
     VIEWER,
     BACKUP,
+    SITE,
     OPERATOR;
 
     public static UserRole parse(String text) {
         return Stream.of(values())
                 .filter(role -> role.text().equals(text))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the role must be client, viewer, backup or operator"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("the role must be client, viewer, backup, site or operator"));
     }
 
     public boolean has(Privilege privilege) {
         return switch (privilege) {
-            case NONE, ROUTING, KEYS -> true;
+            case NONE -> true;
+            case ROUTING, KEYS -> this != SITE;
+            case LINK -> this == SITE || this == OPERATOR;
             case MONITOR -> this == VIEWER || this == OPERATOR;
             case BACKUP -> this == BACKUP || this == OPERATOR;
             case ADMIN -> this == OPERATOR;

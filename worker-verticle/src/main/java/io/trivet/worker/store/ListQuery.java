@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.sites.SitePlan;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
@@ -14,12 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists one page of keys across several partitions, in key order and optionally with values. It skips tombstones, purge
- * watermarks and expired keys.
+ * Lists one page of keys across several partitions, in key order and optionally with values. It skips tombstones,
+ * internal keys and expired keys.
  */
 final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
-    /** Sorts after every valid key. */
-    private static final byte[] END = end();
 
     /**
      * @param partitionLimit the page ends early if one partition has more of its keys than this
@@ -45,12 +44,6 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
         Request withoutPartitionLimit() {
             return new Request(partitions, prefix, after, limit, limit, withValues, maxBytes, expiryCutoff);
         }
-    }
-
-    private static byte[] end() {
-        byte[] end = new byte[PostgresStore.MAX_KEY_BYTES + 1];
-        Arrays.fill(end, (byte) 0xFF);
-        return end;
     }
 
     @Override
@@ -93,7 +86,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
                 .addValue(request.partitionLimit + 1L);
     }
 
-    /** Returns the smallest key above all keys with this prefix. */
+    /** Returns the smallest key above all keys of clients with this prefix. */
     static byte[] prefixEnd(byte[] prefix) {
         for (int last = prefix.length - 1; last >= 0; last--) {
             if (prefix[last] != (byte) 0xFF) {
@@ -102,7 +95,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
                 return prefixEnd;
             }
         }
-        return END.clone();
+        return SitePlan.RESERVED.array().clone();
     }
 
     @Override

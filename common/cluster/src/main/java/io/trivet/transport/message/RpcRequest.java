@@ -8,6 +8,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.link.FeedRequest;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
 import java.util.List;
@@ -196,6 +197,19 @@ public sealed interface RpcRequest {
         @Override
         public boolean isRead() {
             return true;
+        }
+    }
+
+    /** A request of a link between sites, for the leader of one partition. */
+    record Feed(FeedRequest request) implements RpcRequest {
+        @Override
+        public boolean isAnsweredBy(RpcResponse response) {
+            return response instanceof RpcResponse.FeedPart;
+        }
+
+        @Override
+        public boolean isRead() {
+            return request instanceof FeedRequest.Read;
         }
     }
 

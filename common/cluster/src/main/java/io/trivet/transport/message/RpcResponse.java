@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.link.FeedPage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import java.util.List;
@@ -58,6 +59,8 @@ public sealed interface RpcResponse {
     record PolledChanges(ChangeBatch changes) implements RpcResponse {}
 
     record BackupPart(BackupResponse response) implements RpcResponse {}
+
+    record FeedPart(FeedPage page) implements RpcResponse {}
 
     record StoredRow(Optional<Row> row) implements RpcResponse {}
 

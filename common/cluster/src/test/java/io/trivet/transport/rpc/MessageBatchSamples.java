@@ -4,9 +4,19 @@ import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.link.FeedCursor;
+import io.trivet.core.link.FeedPage;
+import io.trivet.core.link.FeedRequest;
 import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.sites.SharedRow;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.VectorClock;
+import io.trivet.core.sites.Version;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -51,6 +61,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
                 () -> new RpcRequest.PollChanges(poll()),
                 () -> new RpcRequest.Backup(backupRequest()),
+                () -> new RpcRequest.Feed(feedRequest()),
                 RpcRequest.Ping::new,
                 () -> new RpcRequest.RunCommand(command()));
     }
@@ -70,7 +81,29 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),
                 () -> new RpcResponse.BackupPart(backupResponse()),
+                () -> new RpcResponse.FeedPart(feedPage()),
                 () -> new RpcResponse.Failed(text()));
+    }
+
+    private FeedRequest feedRequest() {
+        SitePlan plan = SitePlan.NONE.next(Map.of("eu", text()), Map.of(text(), optional(() -> "eu")));
+        SiteId site = plan.sites().firstKey();
+        List<FeedRequest> requests = List.of(
+                new FeedRequest.Install(partition(), plan, site),
+                new FeedRequest.Read(partition(), random.nextLong(), feedPage().cursor()),
+                new FeedRequest.Acknowledge(
+                        partition(), random.nextLong(), site, new PartitionSharing.Receipt(ballot(), natural())));
+        return requests.get(random.nextInt(requests.size()));
+    }
+
+    private FeedPage feedPage() {
+        SiteId site = new SiteId(text(), 1);
+        Version version = new Version(site, 7, natural(), KeyState.NEVER, new KeyState.Content.Value(bytes(), text()));
+        SharedRow row = new SharedRow(VectorClock.NONE.raise(site, 9), VectorClock.NONE, List.of(version));
+        return new FeedPage(
+                Map.of(bytes(), row),
+                new FeedCursor(ballot(), ballot(), natural(), optional(this::bytes)),
+                random.nextBoolean());
     }
 
     private BackupRequest backupRequest() {

@@ -1,6 +1,7 @@
 package io.trivet.http.backend;
 
 import io.trivet.core.backup.BackupTransport;
+import io.trivet.core.link.FeedTransport;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
@@ -21,11 +22,11 @@ public record Backend(
 
         ClusterInfo cluster,
         AdminClient admin,
-        BackupTransport backups,
+        LeaderCalls leaders,
         TelemetrySource telemetry,
         LongSupplier wallClock) {
     public Backend with(GatewayCalls other) {
-        return new Backend(other, listing, storage, cluster, admin, backups, telemetry, wallClock);
+        return new Backend(other, listing, storage, cluster, admin, leaders, telemetry, wallClock);
     }
 
     public Operations operations() {
@@ -35,6 +36,13 @@ public record Backend(
     public Transactions transactions() {
         return gateway.transactions;
     }
+
+    public BackupTransport backups() {
+        return leaders.backups;
+    }
+
+    /** The requests for whole partitions. */
+    public record LeaderCalls(BackupTransport backups, FeedTransport feeds) {}
 
     /** The two ways to read and write keys. */
     public record GatewayCalls(Operations operations, Transactions transactions) {}

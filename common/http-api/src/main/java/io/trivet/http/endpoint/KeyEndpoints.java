@@ -47,7 +47,10 @@ public final class KeyEndpoints {
 
     public Future<ApiResponse> get(ApiRequest request) {
         Precondition condition = PreconditionParser.of(request);
-        return service.read(key(request), request).map(stored -> stored.toResponse(condition, service.wallClock()));
+        return service.read(key(request), request)
+                .map(stored -> request.query().has("versions")
+                        ? stored.toVersionsResponse(condition, service.wallClock())
+                        : stored.toResponse(condition, service.wallClock()));
     }
 
     public Future<ApiResponse> put(ApiRequest request) {

@@ -55,6 +55,11 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(type, getMessage(), List.copyOf(more), fields);
     }
 
+    /** Returns a copy with the same headers and fields. */
+    public ProblemException as(ProblemType other, String detail) {
+        return new ProblemException(other, detail, headers, fields);
+    }
+
     /** Returns a copy with an additional field in the JSON body. */
     public ProblemException withField(String name, Object value) {
         return new ProblemException(type, getMessage(), headers, fields.copy().put(name, value));

@@ -32,7 +32,8 @@ public enum ProblemType {
     LIMIT_EXCEEDED(409, "Limit exceeded"),
     LOCK_TIMEOUT(409, "Lock not acquired in time"),
     NOT_A_LOCK(409, "Not a lock"),
-    NOT_AT_HOME(409, "Not the home site"),
+    NEEDS_HOME(409, "Prefix has no home"),
+    PLAN_REFUSED(409, "Plan refused"),
     VERSION_CONFLICT(409, "Version conflict"),
     COMMAND_REFUSED(409, "Command refused"),
     COMMAND_OUTDATED(409, "Command outdated"),
@@ -42,11 +43,13 @@ public enum ProblemType {
     URI_TOO_LONG(414, "URI too long"),
     UNSUPPORTED_CONTENT_ENCODING(415, "Unsupported content encoding"),
     UNKNOWN_EXPECTATION(417, "Unsupported expectation"),
+    NOT_AT_HOME(421, "Not the home site"),
     IDEMPOTENCY_KEY_REUSED(422, "Idempotency key reused"),
     HEADERS_TOO_LARGE(431, "Headers too large"),
     INTERNAL_ERROR(500, "Internal server error"),
     OVERLOADED(503, "Overloaded"),
     UNAVAILABLE(503, "Unavailable"),
+    SITE_BEHIND(503, "Site is behind"),
     OUTCOME_UNKNOWN(504, "Outcome unknown");
 
     private static final String URN = "urn:trivet:problem:";

@@ -8,6 +8,8 @@ public final class ApiHeaders {
     public static final CharSequence VERSION = HttpHeaders.createOptimized("Trivet-Version");
     public static final CharSequence FENCING_NUMBER = HttpHeaders.createOptimized("Trivet-Fencing-Number");
     public static final CharSequence CLOCK = HttpHeaders.createOptimized("Trivet-Clock");
+    public static final CharSequence CONFLICTS = HttpHeaders.createOptimized("Trivet-Conflicts");
+    public static final CharSequence SESSION = HttpHeaders.createOptimized("Trivet-Session");
     public static final CharSequence REPLICA = HttpHeaders.createOptimized("Trivet-Replica");
     public static final CharSequence REPLICAS = HttpHeaders.createOptimized("Trivet-Replicas");
     public static final CharSequence CONSISTENCY = HttpHeaders.createOptimized("Trivet-Consistency");

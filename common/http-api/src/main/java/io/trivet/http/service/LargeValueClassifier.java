@@ -40,8 +40,6 @@ public final class LargeValueClassifier
 
     private static final long RETRY_MILLIS = 200;
 
-    private static final Action GET_SMALL = new Action.Get(KeyState.Content.LARGE_BYTES);
-
     private final Backend backend;
     private final RequestMemory requests;
     private final Scheduler scheduler;
@@ -69,7 +67,7 @@ public final class LargeValueClassifier
                 queued,
                 backend.cluster(),
                 backend.admin(),
-                backend.backups(),
+                backend.leaders(),
                 backend.telemetry(),
                 backend.wallClock());
     }
@@ -79,7 +77,7 @@ public final class LargeValueClassifier
         if (operation.isRead()) {
             long deadline = scheduler.nowMillis() + operation.timeoutMillis();
             return backend.operations()
-                    .submit(operation.withAction(GET_SMALL))
+                    .submit(limited(operation, KeyState.Content.LARGE_BYTES))
                     .compose(result -> rereadIfLarge(operation, result, deadline));
         }
         int bytes = operation.action().largeBytes();
@@ -91,13 +89,17 @@ public final class LargeValueClassifier
                         millisLeft -> backend.operations().submit(operation.withTimeoutMillis(millisLeft)));
     }
 
+    private static GatewayRequest limited(GatewayRequest read, int maxBytes) {
+        return read.withAction(new Action.Get(maxBytes, ((Action.Get) read.action()).evenIfDeleted()));
+    }
+
     /** Allows for some growth of the value. Otherwise a reader might never catch up with a writer that appends. */
     private Future<GatewayResult> rereadIfLarge(GatewayRequest read, GatewayResult result, long deadline) {
         if (!(result instanceof GatewayResult.TooLarge large)) {
             return Future.succeededFuture(result);
         }
 
-        GatewayRequest again = read.withAction(new Action.Get(large.size() + large.size() / 4));
+        GatewayRequest again = limited(read, large.size() + large.size() / 4);
         return fetch(
                         reads,
                         large.size(),

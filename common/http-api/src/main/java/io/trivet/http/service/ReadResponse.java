@@ -27,18 +27,28 @@ public record ReadResponse(
         String replica,
         Consistency consistency,
         Optional<OperationId> id) {
-    private static final String LOCAL_SITE = "local";
 
     /**
      * Returns the value, or 304 if only If-None-Match fails. A failed If-Match takes precedence and throws a 412 (RFC
      * 9110, section 13.2.2).
      */
     public ApiResponse toResponse(Precondition condition, long wallClock) {
+        return respond(
+                condition,
+                ApiResponse.of(200).body(content.mediaType(), content.bytes().array()),
+                wallClock);
+    }
+
+    /** Like {@link #toResponse}, but lists all versions of a conflict between linked sites. */
+    public ApiResponse toVersionsResponse(Precondition condition, long wallClock) {
+        JsonObject json = JsonObject.of(
+                "etag", EntityTags.format(state.etag()), "clock", clock(), "versions", KeyVersions.toJson(state));
+        return respond(condition, ApiResponse.json(200, json), wallClock);
+    }
+
+    private ApiResponse respond(Precondition condition, ApiResponse found, long wallClock) {
         if (condition.check(state).isEmpty()) {
-            return addHeadersWithEtag(
-                    ApiResponse.of(200)
-                            .body(content.mediaType(), content.bytes().array()),
-                    wallClock);
+            return addHeadersWithEtag(found, wallClock);
         }
         Precondition ifMatchOnly =
                 new Precondition(condition.ifMatch(), Precondition.Match.NOT_GIVEN, Precondition.ANY_VERSION);
@@ -71,9 +81,9 @@ public record ReadResponse(
         id.ifPresent(operation -> response.withHeader(ApiHeaders.OPERATION, operation.toString()));
         response.withHeader(ApiHeaders.VERSION, Long.toString(state.version()))
                 .withHeader(ApiHeaders.FENCING_NUMBER, Long.toString(state.fencingNumber()))
-                .withHeader(ApiHeaders.CLOCK, clockText())
                 .withHeader(ApiHeaders.REPLICA, replica)
                 .withHeader(ApiHeaders.CONSISTENCY, consistency.text());
+        KeyVersions.addHeaders(response, state);
         expiry().ifPresent(instant -> response.withHeader(ApiHeaders.EXPIRES_AT, instant));
         return response;
     }
@@ -89,16 +99,8 @@ public record ReadResponse(
                 : Optional.of(Instant.ofEpochMilli(state.expiresAt()).toString());
     }
 
-    private String clockText() {
-        return "{\"" + LOCAL_SITE + "\":" + state.fencingNumber() + "}";
-    }
-
     public JsonObject clock() {
-        return clockOf(state);
-    }
-
-    public static JsonObject clockOf(KeyState state) {
-        return JsonObject.of(LOCAL_SITE, state.fencingNumber());
+        return KeyVersions.clock(state);
     }
 
     /** The guarantee of a read. */
@@ -119,7 +121,8 @@ public record ReadResponse(
                 case "local" -> LOCAL;
                 default ->
                     throw new ProblemException(
-                            ProblemType.MALFORMED_PARAMETER, "'consistency' must be linearizable, session or local.");
+                            ProblemType.MALFORMED_PARAMETER,
+                            "'consistency' must be linearizable, session, causal or local.");
             };
         }
 

@@ -53,7 +53,7 @@ public final class RequestFieldParser {
                 .orElseThrow(() -> malformedKey("The key contains an unpaired UTF-16 surrogate.")));
     }
 
-    private static Bytes key(byte[] bytes) {
+    public static Bytes key(byte[] bytes) {
         if (bytes.length == 0 || bytes.length > MAX_KEY_BYTES) {
             throw malformedKey("A key must have 1 to " + MAX_KEY_BYTES + " bytes; this one has " + bytes.length + ".");
         }

@@ -1,0 +1,81 @@
+package io.trivet.http.service;
+
+import io.trivet.core.data.KeyState;
+import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SharedRow;
+import io.trivet.http.server.ApiResponse;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Shows the vector clock and the versions of a key. A key that is not shared has one version, of the site "local". */
+public final class KeyVersions {
+    private static final String LOCAL_SITE = "local";
+
+    private KeyVersions() {}
+
+    public static JsonObject clock(KeyState state) {
+        return SharedKey.storedRow(state)
+                .map(KeyVersions::clock)
+                .orElseGet(() -> JsonObject.of(LOCAL_SITE, state.fencingNumber()));
+    }
+
+    private static JsonObject clock(SharedRow row) {
+        JsonObject clock = new JsonObject();
+        row.clock().counts().forEach((site, count) -> clock.put(site.toString(), count));
+        return clock;
+    }
+
+    static void addHeaders(ApiResponse response, KeyState state) {
+        Optional<SharedRow> shared = SharedKey.storedRow(state);
+        if (shared.isEmpty()) {
+            // The common case skips the JSON encoder.
+            response.withHeader(ApiHeaders.CLOCK, "{\"" + LOCAL_SITE + "\":" + state.fencingNumber() + "}");
+            return;
+        }
+        response.withHeader(ApiHeaders.CLOCK, clock(shared.get()).encode());
+        int others = shared.get().versions().size() - 1;
+        if (others > 0) {
+            response.withHeader(ApiHeaders.CONFLICTS, Integer.toString(others));
+        }
+    }
+
+    /** The key must have a value. The latest version comes first. */
+    static JsonArray toJson(KeyState state) {
+        JsonArray versions = new JsonArray();
+        SharedKey.storedRow(state)
+                .ifPresentOrElse(
+                        row -> row.versions()
+                                .forEach(version -> versions.add(
+                                        0,
+                                        toJson(
+                                                version.site().toString(),
+                                                version.count(),
+                                                version.writtenAt(),
+                                                version.expiresAt(),
+                                                version.value()))),
+                        () -> versions.add(toJson(
+                                LOCAL_SITE,
+                                state.fencingNumber(),
+                                state.writtenAt(),
+                                state.expiresAt(),
+                                (KeyState.Content.Value) state.content())));
+        return versions;
+    }
+
+    private static JsonObject toJson(
+            String site, long count, long writtenAt, long expiresAt, KeyState.Content.Value value) {
+        JsonObject json = JsonObject.of(
+                "site",
+                site,
+                "count",
+                count,
+                "modified_at",
+                Instant.ofEpochMilli(writtenAt).toString());
+        if (expiresAt != KeyState.NEVER) {
+            json.put("expires_at", Instant.ofEpochMilli(expiresAt).toString());
+        }
+        return json.put("type", value.mediaType()).put("value", ValueJson.tagged(value.bytes()));
+    }
+}

@@ -1,0 +1,92 @@
+package io.trivet.http.site;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.SiteProposal;
+import io.trivet.http.backend.KeyListing;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Refuses a proposal that would turn this site's existing keys into wrong values elsewhere. */
+final class ExistingKeyCheck {
+    private static final int PAGE_KEYS = 1_000;
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final long MAX_MILLIS = 50_000;
+
+    private final KeyListing listing;
+    private final Scheduler scheduler;
+    private final SiteProposal proposal;
+    private final boolean keepKeys;
+    private final long deadline;
+
+    ExistingKeyCheck(KeyListing listing, Scheduler scheduler, SiteProposal proposal, boolean keepKeys) {
+        this.listing = listing;
+        this.scheduler = scheduler;
+        this.proposal = proposal;
+        this.keepKeys = keepKeys;
+        this.deadline = scheduler.nowMillis() + MAX_MILLIS;
+    }
+
+    /** Checks the prefixes that this cluster does not share yet. */
+    Future<Void> run(SitePlan plan) {
+        Set<String> added = new TreeSet<>(proposal.homes().keySet());
+        plan.siteOf(proposal.cluster())
+                .ifPresent(self -> added.removeAll(plan.homes().keySet()));
+        return FutureSequence.forEach(
+                added,
+                prefix -> FutureSequence.repeat(
+                        Bytes.EMPTY,
+                        after -> listing.page(new KeyListing.Query(
+                                        Bytes.utf8(prefix),
+                                        after,
+                                        PAGE_KEYS,
+                                        false,
+                                        PAGE_BYTES,
+                                        SiteAccess.TIMEOUT_MILLIS))
+                                .map(page -> check(prefix, page))));
+    }
+
+    /** Returns the key after which the check goes on. */
+    private Optional<Bytes> check(String prefix, KeyListing.Page page) {
+        if (page.items().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> home = proposal.homes().get(prefix);
+        String found = "This site has keys in the prefix '" + prefix + "'";
+        if (home.isPresent() && !home.get().equals(proposal.self())) {
+            throw refusal(found + ", whose home is " + home.get(), "Delete them here, or make this site the home.");
+        }
+        if (!keepKeys) {
+            throw refusal(
+                    found,
+                    "To copy them to all sites, use --keep-keys (keep_keys=true). If they are old copies,"
+                            + " such as from a backup, delete them instead: they would bring deleted keys back.");
+        }
+        if (home.isPresent()) {
+            return Optional.empty();
+        }
+        for (KeyListing.Item item : page.items()) {
+            if (item.size() > SharedKey.MAX_BYTES_WITHOUT_HOME) {
+                throw refusal(
+                        "The value of '" + item.key().text()
+                                + "' exceeds the 256 KiB that a prefix without a home allows",
+                        "Delete the key, or give the prefix a home.");
+            }
+        }
+        if (scheduler.nowMillis() > deadline) {
+            throw refusal(found + ", too many to check their sizes in time", "Share longer prefixes one at a time.");
+        }
+        return Optional.of(page.items().get(page.items().size() - 1).key()).filter(last -> page.more());
+    }
+
+    private static ProblemException refusal(String reason, String advice) {
+        return new ProblemException(ProblemType.PLAN_REFUSED, reason + ". Nothing was changed. " + advice);
+    }
+}

@@ -1,0 +1,65 @@
+package io.trivet.http.site;
+
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.SiteProposal;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.Route;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells a client where to send a write that this site has declined. The leader's answer does not name the home. */
+public final class HomeAdvice {
+    private final SiteRecords records;
+
+    public HomeAdvice(Backend backend) {
+        this.records = SiteAccess.records(backend);
+    }
+
+    public Route.Endpoint addTo(Route.Endpoint endpoint) {
+        return request -> endpoint.serve(request)
+                .recover(cause -> ProblemException.hasType(cause, ProblemType.NOT_AT_HOME)
+                        ? records.offer()
+                                .map(stored -> explain((ProblemException) cause, request.caller(), stored.value()))
+                                .otherwise((ProblemException) cause)
+                                .compose(Future::failedFuture)
+                        : Future.failedFuture(cause));
+    }
+
+    private static ProblemException explain(ProblemException declined, Caller caller, SiteOffer offer) {
+        Optional<String> self = Optional.of(offer.proposal().self());
+        return caller.checks().stream()
+                .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
+                .flatMap(check -> offer.plan().prefixOf(check.key()).stream())
+                .filter(prefix -> !prefix.home().map(SiteId::name).equals(self))
+                .findFirst()
+                .map(prefix -> explain(declined, prefix, offer.proposal()))
+                .orElse(declined);
+    }
+
+    private static ProblemException explain(ProblemException declined, SitePlan.Prefix prefix, SiteProposal proposal) {
+        String subject = "The shared prefix '" + prefix.start().text() + "'";
+        if (prefix.home().isEmpty()) {
+            return declined.as(
+                    ProblemType.NEEDS_HOME,
+                    subject + " has no home, so it allows no locks, increments, transactions, If-None-Match"
+                            + " or values above 256 KiB. Nothing was changed. Use a prefix with a home.");
+        }
+        String home = prefix.home().get().name();
+        List<String> urls = proposal.urls().getOrDefault(home, List.of());
+        return declined.as(
+                        ProblemType.NOT_AT_HOME,
+                        subject + " can be written only at its home, the site " + home
+                                + ". Nothing was changed. Send the request to "
+                                + urls.stream().findFirst().orElse("that site") + ".")
+                .withField("home", home)
+                .withField("home_urls", new JsonArray(urls));
+    }
+}

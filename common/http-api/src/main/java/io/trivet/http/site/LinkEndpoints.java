@@ -1,0 +1,92 @@
+package io.trivet.http.site;
+
+import io.trivet.auth.UserRole;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.link.LinkCodec;
+import io.trivet.core.link.LinkSettings;
+import io.trivet.core.link.PullSource;
+import io.trivet.core.link.SiteLinks;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.sites.SiteCodec;
+import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sites.SitePlan;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.JsonReader;
+import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.Future;
+
+/** Answers the controllers of other sites. */
+public final class LinkEndpoints {
+    public static final String OFFER_PATH = "/v1/sites/offer";
+    public static final String PULL_PATH = "/v1/sites/pull";
+
+    /** Fits a cursor with the longest key for each of 1,024 partitions. */
+    public static final int MAX_PULL_BYTES = 1_100 << 10;
+
+    private final Backend backend;
+    private final SiteRecords records;
+
+    public LinkEndpoints(Backend backend) {
+        this.backend = backend;
+        this.records = SiteAccess.records(backend);
+    }
+
+    /** A recovered cluster offers nothing until its operator has applied the plan again. */
+    public Future<ApiResponse> offer(ApiRequest request) {
+        String cluster = SiteAccess.local(backend).cluster();
+        return records.offer()
+                .map(stored -> stored.value().proposal().cluster().equals(cluster) ? stored.value() : SiteOffer.NONE)
+                .map(offer -> binary(offer.encode()))
+                .recover(SiteAccess::unavailable);
+    }
+
+    public Future<ApiResponse> pull(ApiRequest request) {
+        PullSource.Request pull = parse(request.body());
+        SiteLinks.LocalSite site = SiteAccess.local(backend);
+        return records.offer()
+                .compose(stored -> {
+                    check(pull, stored.value().plan(), site, request.caller());
+                    request.ticket().reserveResponse(LinkSettings.DEFAULTS.pullBytes());
+                    return new PullSource(records, backend.leaders().feeds(), site, LinkSettings.DEFAULTS).pull(pull);
+                })
+                .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
+                .recover(SiteAccess::unavailable);
+    }
+
+    private static PullSource.Request parse(byte[] body) {
+        try {
+            return SiteCodec.decode(Bytes.of(body), LinkCodec::readPull);
+        } catch (IllegalArgumentException malformed) {
+            throw JsonReader.malformed("The body is not the request of a linked site.");
+        }
+    }
+
+    private static void check(PullSource.Request pull, SitePlan plan, SiteLinks.LocalSite site, Caller caller) {
+        if (!pull.cluster().equals(site.cluster())) {
+            throw new ProblemException(
+                    ProblemType.PLAN_REFUSED,
+                    "This cluster is not the site that the plan names. If it was restored or recovered,"
+                            + " apply the plan to it again. Otherwise correct the URL.");
+        }
+        boolean samePlan = pull.planHash() == plan.hash()
+                && plan.sites().containsKey(pull.source())
+                && plan.sites().containsKey(pull.target());
+        if (!samePlan) {
+            throw new ProblemException(
+                    ProblemType.PLAN_REFUSED,
+                    "The two sites follow different plans. Apply the same plan at each site.");
+        }
+        if (caller.user().role() != UserRole.SITE) {
+            plan.prefixes().forEach(prefix -> caller.requireList(prefix.start()));
+        }
+    }
+
+    private static ApiResponse binary(Bytes body) {
+        return ApiResponse.of(200).body(RequestFieldParser.OCTET_STREAM, body.array());
+    }
+}

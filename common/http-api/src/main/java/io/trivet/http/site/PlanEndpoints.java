@@ -1,0 +1,120 @@
+package io.trivet.http.site;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.link.SiteReport;
+import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sites.SiteProposal;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.vertx.core.Future;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Shows and changes the proposal of this site. The active controller then agrees on the plan with the other sites. */
+public final class PlanEndpoints {
+    /** Every partition stores the plan, and every pull reads it. */
+    public static final int MAX_PLAN_BYTES = 16 << 10;
+
+    private final Backend backend;
+    private final Scheduler scheduler;
+    private final SiteRecords records;
+
+    public PlanEndpoints(Backend backend, Scheduler scheduler) {
+        this.backend = backend;
+        this.scheduler = scheduler;
+        this.records = SiteAccess.records(backend);
+    }
+
+    public Future<ApiResponse> status(ApiRequest request) {
+        return records.offer()
+                .compose(stored -> stored.value().equals(SiteOffer.NONE)
+                        ? Future.succeededFuture(respond(SiteOffer.NONE, SiteReport.NONE))
+                        : records.report().map(report -> respond(stored.value(), report)))
+                .recover(SiteAccess::unavailable);
+    }
+
+    public Future<ApiResponse> apply(ApiRequest request) {
+        PlanParser plan = new PlanParser(request.body());
+        String cluster = SiteAccess.local(backend).cluster();
+        return propose(request, known -> {
+            String self = request.query().get("site").orElse(known.self());
+            if (self.isEmpty()) {
+                throw refusal("Say which site of the plan this cluster is, with --site NAME (site=NAME).");
+            }
+            return plan.toProposal(self, cluster);
+        });
+    }
+
+    public Future<ApiResponse> leave(ApiRequest request) {
+        String cluster = SiteAccess.local(backend).cluster();
+        return propose(
+                request, known -> known.equals(SiteProposal.NONE) ? known : SiteProposal.alone(known.self(), cluster));
+    }
+
+    private Future<ApiResponse> propose(ApiRequest request, UnaryOperator<SiteProposal> change) {
+        boolean keepKeys = wantsToKeepKeys(request);
+        return records.offer()
+                .compose(stored -> {
+                    SiteOffer before = stored.value();
+                    SiteOffer after = new SiteOffer(before.plan(), change.apply(before.proposal()));
+                    requireAccess(request.caller(), after.proposal().homes().keySet());
+                    requireAccess(request.caller(), before.plan().homes().keySet());
+                    return after.equals(before)
+                            ? status(request)
+                            : check(after, keepKeys)
+                                    .compose(checked -> records.report())
+                                    .compose(report ->
+                                            store(after, stored.unchanged()).map(done -> respond(after, report)));
+                })
+                .recover(SiteAccess::unavailable);
+    }
+
+    private static boolean wantsToKeepKeys(ApiRequest request) {
+        String text = request.query().get("keep_keys").orElse("false");
+        if (!text.matches("true|false")) {
+            throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'keep_keys' must be true or false.");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    /** Other sites read and write the shared keys, so the operator must be allowed to do both. */
+    private static void requireAccess(Caller caller, Set<String> prefixes) {
+        for (String prefix : prefixes) {
+            caller.requireList(Bytes.utf8(prefix));
+            caller.require(Bytes.utf8(prefix), new Operation.Action.Delete());
+        }
+    }
+
+    private Future<Void> check(SiteOffer offer, boolean keepKeys) {
+        try {
+            offer.proposal().checkAfter(offer.plan());
+        } catch (IllegalArgumentException wrong) {
+            throw refusal(wrong.getMessage());
+        }
+        return new ExistingKeyCheck(backend.listing(), scheduler, offer.proposal(), keepKeys).run(offer.plan());
+    }
+
+    private Future<Void> store(SiteOffer offer, Precondition unchanged) {
+        return records.storeOffer(offer, unchanged)
+                .recover(cause -> Future.failedFuture(new ProblemException(
+                        ProblemType.OUTCOME_UNKNOWN,
+                        "The plan may or may not be stored. The request is safe to repeat.")));
+    }
+
+    private ApiResponse respond(SiteOffer offer, SiteReport report) {
+        return ApiResponse.json(
+                200, SiteStatus.toJson(offer, report, backend.wallClock().getAsLong()));
+    }
+
+    private static ProblemException refusal(String reason) {
+        return new ProblemException(ProblemType.PLAN_REFUSED, reason + " Nothing was changed.");
+    }
+}

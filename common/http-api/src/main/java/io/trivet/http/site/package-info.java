@@ -1,0 +1,2 @@
+/** The endpoints of linked sites: their plan, their links and causal sessions. */
+package io.trivet.http.site;
