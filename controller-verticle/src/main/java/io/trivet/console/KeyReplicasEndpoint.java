@@ -11,7 +11,7 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.KeyVersions;
+import io.trivet.http.service.VersionsJson;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.Future;
@@ -90,7 +90,7 @@ final class KeyReplicasEndpoint implements Route.Endpoint {
     private static void put(JsonObject json, Row row) {
         json.put("stamp", row.stamp().toString())
                 .put("version", row.state().version())
-                .put("clock", KeyVersions.clock(row.state()))
+                .put("clock", VersionsJson.clock(row.state()))
                 .put("written_at", row.state().writtenAt());
         if (row.state().content() instanceof KeyState.Content.Value value) {
             json.put("etag", EntityTags.format(row.state().etag()))

@@ -254,7 +254,7 @@ final class ApiRoutes {
         router.add(Route.of(GET, "/v1/sites", Kind.STATUS, Privilege.MONITOR, plans::status));
         admin(PUT, "/v1/sites/plan", PlanEndpoints.MAX_PLAN_BYTES, plans::apply, "site", "keep_keys");
         admin(DELETE, "/v1/sites/plan", NO_BODY, plans::leave);
-        LinkEndpoints links = new LinkEndpoints(backend);
+        LinkEndpoints links = new LinkEndpoints(backend, scheduler);
         router.add(Route.of(GET, LinkEndpoints.OFFER_PATH, Kind.STATUS, Privilege.LINK, links::offer));
         router.add(Route.of(POST, LinkEndpoints.PULL_PATH, Kind.STATUS, Privilege.LINK, links::pull)
                 .withBodyLimit(LinkEndpoints.MAX_PULL_BYTES));

@@ -2398,7 +2398,7 @@ components:
       required: [state, links]
       properties:
         state: { enum: [none, waiting, active] }
-        reason: { type: string, description: Why the applied plan is not in effect yet }
+        reason: { type: string, description: Why the sites do not agree on the applied plan }
         site: { type: string, description: The name of this site }
         proposal: { $ref: '#/components/schemas/SitePlan' }
         plan:

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 
 /** Connects the links with the leaders of this site and with the other sites, and checks what those send. */
 final class SiteConnections implements LinkTransport {
-    /** The highest MAX_VALUE_SIZE. It also fits a version of each site in a prefix without a home. */
-    private static final int MAX_ROW_BYTES = 2 << 20;
+    /** The highest MAX_VALUE_SIZE and the clocks. It also fits a version of each site in a prefix without a home. */
+    private static final int MAX_ROW_BYTES = (2 << 20) + (64 << 10);
 
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\t -~]{0,255}");
 
@@ -87,9 +87,7 @@ final class SiteConnections implements LinkTransport {
     /** The workers rely on the limits that the HTTP API sets for clients. */
     private static void check(Bytes key, SharedRow row) {
         RequestFieldParser.key(key.array());
-        boolean valid = row.versions().stream()
-                                .mapToLong(version -> version.value().length())
-                                .sum()
+        boolean valid = SiteCodec.encode(row, SiteCodec::writeRow).length()
                         <= MAX_ROW_BYTES
                 && row.versions().stream()
                         .allMatch(version ->

@@ -32,7 +32,7 @@ import javax.net.ssl.SSLException;
 /** Sends requests to other sites. It stays with one URL of a site until a request fails. */
 final class SiteHttpClient {
     private static final int CONNECT_MILLIS = 3_000;
-    private static final long SILENCE_MILLIS = 5_000;
+    private static final long SILENCE_MILLIS = 6_000;
 
     /** Enough for a full response over a slow line. */
     private static final long TOTAL_MILLIS = 60_000;

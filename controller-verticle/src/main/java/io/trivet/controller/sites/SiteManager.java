@@ -1,4 +1,5 @@
 package io.trivet.controller.sites;
+import io.trivet.core.sites.SitePlan;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
@@ -87,41 +88,38 @@ public final class SiteManager {
                 offer = SiteOffer.NONE;
                 return Future.succeededFuture();
             }
-            // A link also fails if its site has joined again, or has the next plan already.
-            boolean settled = previous.confirms(offer)
-                    && previous.links().stream().allMatch(link -> link.error().isEmpty());
-            if (!offer.proposal().cluster().equals(running.site().cluster())) {
-                obstacle =
-                        Optional.of("This cluster was recovered, so it may have lost writes. Run 'trivet sites leave',"
-                                + " delete the shared keys here, and apply the plan again.");
-            } else if (!settled && agreement.isComplete()) {
-                // An unreachable site must not delay the reports.
-                agreement = agree(stored)
-                        .andThen(result -> obstacle = Optional.ofNullable(result.cause())
-                                .map(Throwable::getMessage)
-                                .map(SiteHttpClient::shorten));
-            }
+agreeIfNeeded(running.site(), stored, previous);
             return running.follow(offer.plan(), previous)
-                    .eventually(() -> records.storeReport(running.report(obstacle)));
+                    .map(installed -> obstacle)
+                    .otherwise(cause -> Optional.of("A partition of this site has not stored the plan: " + cause.getMessage()))
+                    .compose(reason -> records.storeReport(running.report(reason)));
         });
     }
 
-    private Future<Void> agree(SiteRecords.Stored<SiteOffer> own) {
-        SiteProposal wanted = own.value().proposal();
-        SortedMap<String, SiteOffer> offers = new TreeMap<>(Map.of(wanted.self(), own.value()));
-        List<String> others = wanted.urls().keySet().stream()
-                .filter(site -> !site.equals(wanted.self()))
-                .toList();
-        return FutureSequence.forEach(
-                        others,
-                        site -> connections
-                                .offer(site)
-                                .map(theirs -> offers.put(site, theirs))
-                                .mapEmpty())
+    /** Does not wait, because an unreachable site must not delay the reports. */
+    private void agreeIfNeeded(SiteLinks.LocalSite site, SiteRecords.Stored<SiteOffer> own, SiteReport report) {
+        // A link also fails if its site has joined again, or has the next plan already.
+        boolean linksWork = report.links().stream().allMatch(link -> link.error().isEmpty());
+        if (!offer.proposal().cluster().equals(site.cluster())) {
+            obstacle = Optional.of("This cluster was recovered, so it may have lost writes. Run 'trivet sites leave'," + " delete the shared keys here, and apply the plan again.");
+        } else if (report.confirms(offer) && linksWork) {
+            obstacle = Optional.empty();
+        } else if (agreement.isComplete()) {
+            agreement = agree(own.value())
+                    .compose(plan -> plan.equals(own.value().plan()) ? Future.succeededFuture() : records.storeOffer(new SiteOffer(plan, own.value().proposal()), own.unchanged()))
+                    .andThen(result -> obstacle = Optional.ofNullable(result.cause()).map(Throwable::getMessage).map(SiteHttpClient::shorten));
+        }
+    }
+
+    private Future<SitePlan> agree(SiteOffer own) {
+        SiteProposal wanted = own.proposal();
+        SortedMap<String, SiteOffer> offers = new TreeMap<>(Map.of(wanted.self(), own));
+        return Future.join(wanted.urls().keySet().stream()
+                        .filter(site -> !site.equals(wanted.self()))
+                        .map(site -> connections.offer(site).map(theirs -> offers.put(site, theirs)))
+                        .toList())
                 .map(all -> PlanAgreement.agree(wanted, offers))
-                .compose(plan -> plan.equals(own.value().plan())
-                        ? Future.succeededFuture()
-                        : records.storeOffer(new SiteOffer(plan, wanted), own.unchanged()));
+                .recover(cause -> PlanAgreement.adopt(own, offers.values()).map(Future::succeededFuture).orElseGet(() -> Future.failedFuture(cause)));
     }
 
     /** Every step is repeated. The report shows a failure that lasts. */

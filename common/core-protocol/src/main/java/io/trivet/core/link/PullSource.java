@@ -1,4 +1,5 @@
 package io.trivet.core.link;
+import java.util.function.BooleanSupplier;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Ballot;
@@ -50,14 +51,16 @@ public final class PullSource {
     /**
      * The order matters. No round from this one on may read rows before the source has received what it reports (L7).
      * A round must also begin before it reads rows (L13).
+     *
+     * @param isLate ends the response early. A slow site would otherwise never answer within the timeout.
      */
-    public Future<Response> pull(Request request) {
+ public Future<Response> pull(Request request, BooleanSupplier isLate) {
         if (!request.cluster.equals(site.cluster())) {
             return Future.failedFuture(new LinkException("this cluster was restored or recovered, or is another site"));
         }
         return records.progress(request.target, request.source)
                 .map(stored -> received(stored.value(), request))
-                .compose(received -> records.beginRound().compose(round -> new Round(request, round).read(received)));
+                .compose(received -> records.beginRound().compose(round -> new Round(request, round).read(received, isLate)));
     }
 
     private static List<Ballot> received(LinkProgress progress, Request request) {
@@ -81,13 +84,13 @@ public final class PullSource {
         }
 
         /** Each round has another order, so that full responses do not starve the last partitions. */
-        Future<Response> read(List<Ballot> received) {
+        Future<Response> read(List<Ballot> received, BooleanSupplier isLate) {
             List<Integer> order = IntStream.range(0, site.partitions())
                     .boxed()
                     .sorted(Comparator.comparingLong(partition ->
                             KeyHash.hash(Bytes.utf8(number + "/" + partition).array())))
                     .toList();
-            return FutureSequence.forEachInBatches(order, this::readPage)
+            return FutureSequence.forEachInBatches(order, partition -> isLate.getAsBoolean() ? Future.succeededFuture() : readPage(partition))
                     .map(all -> new Response(number, received, site.partitions(), pages, failure));
         }
 

@@ -60,7 +60,9 @@ public final class SiteLinks {
             return Future.succeededFuture();
         }
         SiteId self = plan.siteOf(site.cluster).orElseThrow();
-        List<Integer> all = IntStream.range(0, site.partitions).boxed().toList();
+        // After a change of the controller, one unavailable partition must not stop all links.
+        int missing = previous.planVersion() == plan.version() ? 0 : site.partitions;
+List<Integer> all = IntStream.range(0, missing).boxed().toList();
         return FutureSequence.forEachInBatches(
                         all,
                         partition -> transport

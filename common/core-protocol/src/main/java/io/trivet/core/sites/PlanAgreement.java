@@ -1,4 +1,6 @@
 package io.trivet.core.sites;
+import java.util.Optional;
+import java.util.Collection;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -51,6 +53,20 @@ public final class PlanAgreement {
         return exists ? newest : next;
     }
 
+    /**
+     * Returns the wanted plan if another site follows it already. That site has seen all offers, so this one need not.
+     * Their link would otherwise stay down for as long as a third site is unreachable.
+     */
+    public static Optional<SitePlan> adopt(SiteOffer own, Collection<SiteOffer> offers) {
+        Optional<SitePlan> newer = offers.stream()
+                .map(SiteOffer::plan)
+                .filter(plan -> plan.version() > own.plan().version() && own.proposal().isMetBy(plan))
+                .filter(plan -> remaining(plan, Map.of(own.proposal().self(), own)).equals(plan.sites()))
+                .max(NEWEST_LAST);
+        newer.ifPresent(plan -> requireNoStaleCopies(own, plan));
+        return newer;
+    }
+
     /** A site that has gone on without the others has purged tombstones that they lack. It must join again (L10). */
     private static SortedMap<SiteId, String> remaining(SitePlan newest, Map<String, SiteOffer> offers) {
         SortedMap<SiteId, String> sites = new TreeMap<>(newest.sites());
@@ -73,10 +89,8 @@ public final class PlanAgreement {
                                 && prefix.sharedSince(after) != old.sharedSince(before));
                 SitePlan.require(
                         !interrupted,
-                        "The site " + after.name() + " was unlinked, so its keys in '"
-                                + old.start().text()
-                                + "' may be outdated. Run 'trivet sites leave' there, delete its shared keys,"
-                                + " and apply the plan there again.");
+"The site " + after.name() + " was unlinked from the others, so their keys in '" + old.start().text() + "' have separate histories. Choose the side whose keys stay. At each site of the"
++ " other side, run 'trivet sites leave', delete the shared keys, and apply the plan again.");
             }
         });
     }

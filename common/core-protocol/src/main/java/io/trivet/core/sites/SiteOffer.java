@@ -1,4 +1,7 @@
 package io.trivet.core.sites;
+import java.util.TreeMap;
+import java.util.List;
+import java.util.Map;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
@@ -7,6 +10,13 @@ import io.trivet.core.data.Bytes;
 /** The plan that a site follows, and the one that its operator wants. A site stores both, and shows them to others. */
 public record SiteOffer(SitePlan plan, SiteProposal proposal) {
     public static final SiteOffer NONE = new SiteOffer(SitePlan.NONE, SiteProposal.NONE);
+
+    /** Returns the offer of this site after it has left. That needs no other site's agreement. */
+    public SiteOffer alone(String cluster) {
+        String self = proposal.self();
+        SiteProposal nothing = new SiteProposal(self, cluster, new TreeMap<>(Map.of(self, List.of())), new TreeMap<>());
+        return new SiteOffer(nothing.isMetBy(plan) ? plan : plan.next(Map.of(self, cluster), Map.of()), nothing);
+    }
 
     public Bytes encode() {
         return SiteCodec.encode(this, (out, offer) -> {

@@ -24,11 +24,6 @@ public record SiteProposal(
         return map.clusterId() + "/" + map.recoveredInVersion();
     }
 
-    /** Returns the proposal of a site that shares nothing. */
-    public static SiteProposal alone(String self, String cluster) {
-        return new SiteProposal(self, cluster, new TreeMap<>(Map.of(self, List.of())), new TreeMap<>());
-    }
-
     /** Throws an {@link IllegalArgumentException} with a reason for the operator, if this cannot follow the plan. */
     public void checkAfter(SitePlan plan) {
         SitePlan.require(

@@ -90,7 +90,7 @@ class PlanAgreementTest {
         assertWaits("us", "The site eu was unlinked");
         assertWaits("eu", "The site eu was unlinked");
 
-        propose(SiteProposal.alone("eu", "1"));
+        offers.put("eu", offers.get("eu").alone("1"));
         assertTrue(agree("eu").isEmpty());
         proposeAtBoth("us");
         assertAgreed("3 [eu.3, us.1]");
@@ -98,8 +98,7 @@ class PlanAgreementTest {
 
     @Test
     void aSiteThatHasLeftUnnoticedGetsANewId() {
-        propose(SiteProposal.alone("us", "2"));
-        agree("us");
+        offers.put("us", offers.get("us").alone("2"));
         proposeAtBoth("eu");
         assertAgreed("3 [eu.1, us.3]");
     }
@@ -112,5 +111,13 @@ class PlanAgreementTest {
         agree("us");
         proposeAtBoth("eu");
         assertWaits("eu", "was unlinked");
+    }
+
+    @Test
+    void aSiteFollowsAnotherWithoutReachingTheThird() {
+        Map.of("eu", "1", "us", "2", "ap", "3").forEach((site, cluster) -> propose(site, cluster, "eu", "eu", "us", "ap"));
+        assertEquals(Optional.empty(), PlanAgreement.adopt(offers.get("us"), List.of(offers.get("eu"))));
+        SitePlan plan = agree("eu");
+        assertEquals(Optional.of(plan), PlanAgreement.adopt(offers.get("us"), List.of(offers.get("eu"))));
     }
 }

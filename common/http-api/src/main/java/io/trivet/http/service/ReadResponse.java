@@ -42,7 +42,7 @@ public record ReadResponse(
     /** Like {@link #toResponse}, but lists all versions of a conflict between linked sites. */
     public ApiResponse toVersionsResponse(Precondition condition, long wallClock) {
         JsonObject json = JsonObject.of(
-                "etag", EntityTags.format(state.etag()), "clock", clock(), "versions", KeyVersions.toJson(state));
+                "etag", EntityTags.format(state.etag()), "clock", clock(), "versions", VersionsJson.toJson(state));
         return respond(condition, ApiResponse.json(200, json), wallClock);
     }
 
@@ -83,7 +83,7 @@ public record ReadResponse(
                 .withHeader(ApiHeaders.FENCING_NUMBER, Long.toString(state.fencingNumber()))
                 .withHeader(ApiHeaders.REPLICA, replica)
                 .withHeader(ApiHeaders.CONSISTENCY, consistency.text());
-        KeyVersions.addHeaders(response, state);
+        VersionsJson.addHeaders(response, state);
         expiry().ifPresent(instant -> response.withHeader(ApiHeaders.EXPIRES_AT, instant));
         return response;
     }
@@ -100,7 +100,7 @@ public record ReadResponse(
     }
 
     public JsonObject clock() {
-        return KeyVersions.clock(state);
+        return VersionsJson.clock(state);
     }
 
     /** The guarantee of a read. */

@@ -1,4 +1,5 @@
 package io.trivet.http.site;
+import java.util.Comparator;
 
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sites.SiteId;
@@ -38,8 +39,7 @@ public final class HomeAdvice {
         return caller.checks().stream()
                 .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
                 .flatMap(check -> offer.plan().prefixOf(check.key()).stream())
-                .filter(prefix -> !prefix.home().map(SiteId::name).equals(self))
-                .findFirst()
+                .filter(prefix -> !prefix.home().map(SiteId::name).equals(self)).min(Comparator.comparing(prefix -> prefix.home().isEmpty()))
                 .map(prefix -> explain(declined, prefix, offer.proposal()))
                 .orElse(declined);
     }

@@ -1,4 +1,5 @@
 package io.trivet.http.site;
+import io.trivet.core.Scheduler;
 
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
@@ -28,10 +29,12 @@ public final class LinkEndpoints {
     /** Fits a cursor with the longest key for each of 1,024 partitions. */
     public static final int MAX_PULL_BYTES = 1_100 << 10;
 
-    private final Backend backend;
+    private static final long MAX_READ_MILLIS = 2_500;
+
+private final Backend backend; private final Scheduler scheduler;
     private final SiteRecords records;
 
-    public LinkEndpoints(Backend backend) {
+    public LinkEndpoints(Backend backend, Scheduler scheduler) { this.scheduler = scheduler;
         this.backend = backend;
         this.records = SiteAccess.records(backend);
     }
@@ -52,7 +55,8 @@ public final class LinkEndpoints {
                 .compose(stored -> {
                     check(pull, stored.value().plan(), site, request.caller());
                     request.ticket().reserveResponse(LinkSettings.DEFAULTS.pullBytes());
-                    return new PullSource(records, backend.leaders().feeds(), site, LinkSettings.DEFAULTS).pull(pull);
+                    long deadline = scheduler.nowMillis() + MAX_READ_MILLIS;
+return new PullSource(records, backend.leaders().feeds(), site, LinkSettings.DEFAULTS).pull(pull, () -> scheduler.nowMillis() > deadline);
                 })
                 .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
                 .recover(SiteAccess::unavailable);

@@ -23,7 +23,9 @@ public final class PlanEndpoints {
     /** Every partition stores the plan, and every pull reads it. */
     public static final int MAX_PLAN_BYTES = 16 << 10;
 
-    private final Backend backend;
+    private static final long LEAVE_MILLIS = 15_000; private static final long POLL_MILLIS = 200;
+
+private final Backend backend;
     private final Scheduler scheduler;
     private final SiteRecords records;
 
@@ -44,35 +46,46 @@ public final class PlanEndpoints {
     public Future<ApiResponse> apply(ApiRequest request) {
         PlanParser plan = new PlanParser(request.body());
         String cluster = SiteAccess.local(backend).cluster();
-        return propose(request, known -> {
-            String self = request.query().get("site").orElse(known.self());
-            if (self.isEmpty()) {
-                throw refusal("Say which site of the plan this cluster is, with --site NAME (site=NAME).");
+        return change(request, before -> {
+                    String self = request.query().get("site").orElse(before.proposal().self());
+                    if (self.isEmpty()) {
+                        throw refusal("Say which site of the plan this cluster is, with --site NAME (site=NAME).");
+                    }
+                    return new SiteOffer(before.plan(), plan.toProposal(self, cluster));
+                })
+                .compose(offer -> records.report().otherwise(SiteReport.NONE).map(report -> respond(offer, report)));
+    }
+
+    /** Answers only once no partition shares keys. The operator may delete them next, and that must stay here. */
+    public Future<ApiResponse> leave(ApiRequest request) {
+        String cluster = SiteAccess.local(backend).cluster();
+        return change(request, before -> before.equals(SiteOffer.NONE) ? before : before.alone(cluster))
+                .compose(offer -> awaitEffect(offer, scheduler.nowMillis() + LEAVE_MILLIS));
+    }
+
+    private Future<ApiResponse> awaitEffect(SiteOffer offer, long deadline) {
+        return records.report().otherwise(SiteReport.NONE).compose(report -> {
+            if (offer.equals(SiteOffer.NONE) || report.confirms(offer)) {
+                return Future.succeededFuture(respond(offer, report));
             }
-            return plan.toProposal(self, cluster);
+            if (scheduler.nowMillis() > deadline) {
+                throw new ProblemException(ProblemType.OUTCOME_UNKNOWN, "This site has begun to leave, but some partitions may still share keys." + " Check that a controller is up, and repeat the request.");
+            }
+            return scheduler.delay(POLL_MILLIS).compose(elapsed -> awaitEffect(offer, deadline));
         });
     }
 
-    public Future<ApiResponse> leave(ApiRequest request) {
-        String cluster = SiteAccess.local(backend).cluster();
-        return propose(
-                request, known -> known.equals(SiteProposal.NONE) ? known : SiteProposal.alone(known.self(), cluster));
-    }
-
-    private Future<ApiResponse> propose(ApiRequest request, UnaryOperator<SiteProposal> change) {
+    private Future<SiteOffer> change(ApiRequest request, UnaryOperator<SiteOffer> change) {
         boolean keepKeys = wantsToKeepKeys(request);
         return records.offer()
                 .compose(stored -> {
                     SiteOffer before = stored.value();
-                    SiteOffer after = new SiteOffer(before.plan(), change.apply(before.proposal()));
+                    SiteOffer after = change.apply(before);
                     requireAccess(request.caller(), after.proposal().homes().keySet());
                     requireAccess(request.caller(), before.plan().homes().keySet());
                     return after.equals(before)
-                            ? status(request)
-                            : check(after, keepKeys)
-                                    .compose(checked -> records.report())
-                                    .compose(report ->
-                                            store(after, stored.unchanged()).map(done -> respond(after, report)));
+                            ? Future.succeededFuture(after)
+                            : check(after, keepKeys).compose(checked -> store(after, stored.unchanged())).map(after);
                 })
                 .recover(SiteAccess::unavailable);
     }

@@ -28,7 +28,7 @@ final class SiteStatus {
             return JsonObject.of("state", "none", "links", new JsonArray());
         }
         JsonObject json = JsonObject.of("state", active ? "active" : "waiting");
-        if (!active) {
+        if (!active || report.obstacle().isPresent()) {
             json.put("reason", report.obstacle().orElse("The active controller has not yet started the plan."));
         }
         JsonObject sites = new JsonObject();

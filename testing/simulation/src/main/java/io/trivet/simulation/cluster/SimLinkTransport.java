@@ -86,7 +86,7 @@ final class SimLinkTransport implements LinkTransport {
             answering
                     .time()
                     .deliver(() ->
-                            pulls.pull(request).onFailure(source::onFailure).onSuccess(respond::accept));
+                            pulls.pull(request, () -> false).onFailure(source::onFailure).onSuccess(respond::accept));
         }
     }
 

@@ -10,14 +10,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Shows the vector clock and the versions of a key. A key that is not shared has one version, of the site "local". */
-public final class KeyVersions {
+public final class VersionsJson {
     private static final String LOCAL_SITE = "local";
 
-    private KeyVersions() {}
+    private VersionsJson() {}
 
     public static JsonObject clock(KeyState state) {
         return SharedKey.storedRow(state)
-                .map(KeyVersions::clock)
+                .map(VersionsJson::clock)
                 .orElseGet(() -> JsonObject.of(LOCAL_SITE, state.fencingNumber()));
     }
 
