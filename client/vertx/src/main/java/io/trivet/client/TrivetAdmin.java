@@ -71,4 +71,21 @@ public interface TrivetAdmin {
 
     /** Prepares the node at this URL for a restart. The URL must be one of the client's addresses. */
     Future<Void> leave(String address);
+
+    /** Returns this site's plan and the state of its links. Without a plan, the field {@code state} is {@code none}. */
+    Future<JsonObject> sites();
+
+    /**
+     * Proposes a plan at this site, and returns the same status as {@link #sites()}. The plan takes effect once you
+     * have applied it at each of its sites. This call may take 70 s.
+     *
+     * @param plan has the fields {@code sites} and {@code prefixes}
+     * @param site the name of this cluster in the plan, or null if an earlier plan has named it
+     * @param keepKeys whether to share existing keys in a newly shared prefix; otherwise such keys fail the call with
+     *     the type {@code plan-refused}
+     */
+    Future<JsonObject> applySitePlan(JsonObject plan, String site, boolean keepKeys);
+
+    /** Ends all sharing at this site, and returns its status. The site keeps its keys as ordinary keys. */
+    Future<JsonObject> leaveSites();
 }

@@ -13,6 +13,9 @@ import java.util.List;
 
 /** Implements {@link TrivetAdmin}. */
 final class AdminRequests implements TrivetAdmin {
+    /** A node may search the newly shared prefixes for existing keys for 60 s. */
+    private static final Duration SITE_PLAN_TIMEOUT = Duration.ofSeconds(70);
+
     private final CallDispatcher dispatcher;
     private List<RemoteNode> lastBackupNode = List.of();
 
@@ -123,6 +126,25 @@ final class AdminRequests implements TrivetAdmin {
                 "must be off, or each retry could make another node leave");
         request.address = address;
         return command(request);
+    }
+
+    @Override
+    public Future<JsonObject> sites() {
+        return status(new RequestUri("/v1/sites"));
+    }
+
+    @Override
+    public Future<JsonObject> applySitePlan(JsonObject plan, String site, boolean keepKeys) {
+        RequestUri uri = new RequestUri("/v1/sites/plan").with("site", site);
+        uri.with("keep_keys", keepKeys ? "true" : null);
+        NodeRequest<JsonObject> request = new NodeRequest<>(HttpMethod.PUT, uri, Kind.SLOW, NodeResponse::json);
+        request.body = plan.toBuffer();
+        return command(request, SITE_PLAN_TIMEOUT);
+    }
+
+    @Override
+    public Future<JsonObject> leaveSites() {
+        return command(HttpMethod.DELETE, "/v1/sites/plan", null);
     }
 
     private Future<JsonObject> status(RequestUri uri) {
