@@ -3,6 +3,7 @@ package io.trivet.api;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** A key with its value and metadata. Two instances are equal if they have the same key, ETag and expiry. */
@@ -45,4 +46,10 @@ public interface KeyValue {
 
     /** Returns the expiry, if the key has one. */
     Optional<Instant> expiresAt();
+
+    /**
+     * Returns how many further {@link KeyVersions versions} linked sites have written concurrently; normally 0. Only
+     * the read of a single key reports it.
+     */
+    OptionalInt conflicts();
 }

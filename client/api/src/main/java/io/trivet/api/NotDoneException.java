@@ -3,7 +3,8 @@ package io.trivet.api;
 import java.util.Map;
 
 /** The call changed nothing, and never will. Every failed read has this outcome. */
-public sealed class NotDoneException extends TrivetException permits ConditionFailedException, LimitExceededException {
+public sealed class NotDoneException extends TrivetException
+        permits ConditionFailedException, LimitExceededException, NotAtHomeException {
     private static final long serialVersionUID = 1;
 
     /** Creates a failure that did not come from a server. */

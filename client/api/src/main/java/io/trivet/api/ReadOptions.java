@@ -8,6 +8,7 @@ public final class ReadOptions {
     private Consistency consistency = Consistency.LINEARIZABLE;
     private String seen;
     private String worker;
+    private CausalSession session;
     private Duration timeout;
 
     /** Creates the default options. */
@@ -18,6 +19,7 @@ public final class ReadOptions {
         consistency = other.consistency;
         seen = other.seen;
         worker = other.worker;
+        session = other.session;
         timeout = other.timeout;
     }
 
@@ -51,6 +53,17 @@ public final class ReadOptions {
     /** Names the worker to read from, for {@link Consistency#LOCAL}. */
     public ReadOptions setWorker(String worker) {
         this.worker = worker;
+        return this;
+    }
+
+    /** Returns the causal session, or null. */
+    public CausalSession getSession() {
+        return session;
+    }
+
+    /** Makes the read part of a session across linked sites. A local read rejects this option. */
+    public ReadOptions setSession(CausalSession session) {
+        this.session = session;
         return this;
     }
 

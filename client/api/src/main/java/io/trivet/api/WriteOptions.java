@@ -12,6 +12,7 @@ public final class WriteOptions {
     private String contentType;
     private boolean acksAll;
     private UUID idempotencyKey;
+    private CausalSession session;
     private Duration timeout;
 
     /** Creates the default options. */
@@ -26,6 +27,7 @@ public final class WriteOptions {
         contentType = other.contentType;
         acksAll = other.acksAll;
         idempotencyKey = other.idempotencyKey;
+        session = other.session;
         timeout = other.timeout;
     }
 
@@ -114,6 +116,17 @@ public final class WriteOptions {
      */
     public WriteOptions setIdempotencyKey(UUID idempotencyKey) {
         this.idempotencyKey = idempotencyKey;
+        return this;
+    }
+
+    /** Returns the causal session, or null. */
+    public CausalSession getSession() {
+        return session;
+    }
+
+    /** Makes the write part of a session across linked sites. Batches and transactions reject this option. */
+    public WriteOptions setSession(CausalSession session) {
+        this.session = session;
         return this;
     }
 

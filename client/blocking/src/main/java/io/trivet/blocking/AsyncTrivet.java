@@ -2,6 +2,7 @@ package io.trivet.blocking;
 
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.WriteOptions;
@@ -31,6 +32,16 @@ public final class AsyncTrivet {
     /** Reads a key with another consistency or timeout. */
     public CompletableFuture<Optional<KeyValue>> get(String key, ReadOptions options) {
         return calls.get(key, options).toFuture();
+    }
+
+    /** Reads all versions of a key that linked sites wrote concurrently. The result is empty if the key is absent. */
+    public CompletableFuture<Optional<KeyVersions>> versions(String key) {
+        return versions(key, new ReadOptions());
+    }
+
+    /** Reads all versions of a key in a causal session, or with another timeout. */
+    public CompletableFuture<Optional<KeyVersions>> versions(String key, ReadOptions options) {
+        return calls.versions(key, options).toFuture();
     }
 
     /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */

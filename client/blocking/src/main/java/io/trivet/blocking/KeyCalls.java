@@ -2,6 +2,7 @@ package io.trivet.blocking;
 
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.TransactionResult;
@@ -20,6 +21,10 @@ import java.util.Optional;
 record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
     PendingCall<Optional<KeyValue>> get(String key, ReadOptions options) {
         return runtime.start("get", key, client -> client.get(key, options));
+    }
+
+    PendingCall<Optional<KeyVersions>> versions(String key, ReadOptions options) {
+        return runtime.start("versions", key, client -> client.versions(key, options));
     }
 
     PendingCall<Map<String, KeyValue>> getAll(Collection<String> keys) {
@@ -53,11 +58,15 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
     }
 
     <T> T parse(KeyValue entry, Class<T> type) {
+        return parse("'" + entry.key() + "'", entry.value(), type);
+    }
+
+    <T> T parse(String subject, byte[] value, Class<T> type) {
         try {
-            return json.read(entry.value(), type);
+            return json.read(value, type);
         } catch (IOException failure) {
             throw new IllegalArgumentException(
-                    "The value of '" + entry.key() + "' is not JSON for " + type.getName() + ".", failure);
+                    "The value of " + subject + " is not JSON for " + type.getName() + ".", failure);
         }
     }
 

@@ -2,6 +2,7 @@ package io.trivet.blocking;
 
 import io.trivet.api.KeyEvent;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.LockOptions;
 import io.trivet.api.NotDoneException;
@@ -64,6 +65,16 @@ public final class Trivet implements AutoCloseable {
     /** Reads a key with another consistency or timeout. */
     public Optional<KeyValue> get(String key, ReadOptions options) {
         return calls.get(key, options).await();
+    }
+
+    /** Reads all versions of a key that linked sites wrote concurrently. The result is empty if the key is absent. */
+    public Optional<KeyVersions> versions(String key) {
+        return versions(key, new ReadOptions());
+    }
+
+    /** Reads all versions of a key in a causal session, or with another timeout. */
+    public Optional<KeyVersions> versions(String key, ReadOptions options) {
+        return calls.versions(key, options).await();
     }
 
     /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
@@ -144,6 +155,11 @@ public final class Trivet implements AutoCloseable {
     /** Converts a value from a read, a list or a watch. Other content gives an {@link IllegalArgumentException}. */
     public <T> T parseJson(KeyValue entry, Class<T> type) {
         return calls.parse(entry, type);
+    }
+
+    /** Converts one of a key's {@link #versions}. Other content gives an {@link IllegalArgumentException}. */
+    public <T> T parseJson(KeyVersions.Version version, Class<T> type) {
+        return calls.parse("the site " + version.site(), version.value(), type);
     }
 
     /** Returns the keys that start with the prefix, in byte order. The iterator reads each page when it needs it. */

@@ -2,6 +2,7 @@ package io.trivet.client;
 
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.LockOptions;
 import io.trivet.api.LockStatus;
@@ -54,6 +55,14 @@ public interface TrivetClient {
 
     /** Reads a key with another consistency or timeout. */
     Future<Optional<KeyValue>> get(String key, ReadOptions options);
+
+    /** Reads all versions of a key that linked sites wrote concurrently. The result is empty if the key is absent. */
+    default Future<Optional<KeyVersions>> versions(String key) {
+        return versions(key, new ReadOptions());
+    }
+
+    /** Reads all versions of a key in a causal session, or with another timeout. */
+    Future<Optional<KeyVersions>> versions(String key, ReadOptions options);
 
     /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
     Future<Map<String, KeyValue>> getAll(Collection<String> keys);

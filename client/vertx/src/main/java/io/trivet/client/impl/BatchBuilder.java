@@ -71,6 +71,7 @@ final class BatchBuilder implements Batch {
     }
 
     private <T> Future<T> addWrite(JsonObject json, WriteOptions options, Function<JsonObject, T> decoder) {
+        OptionsCheck.require(options.getSession() == null, "session", "is not available in a batch");
         OptionsCheck.require(!options.isAcksAll(), "acksAll", "is not available in a batch");
         OptionsCheck.require(options.getTimeout() == null, "timeout", "belongs to the whole batch. Pass it to execute");
         return add(OperationJson.withoutNulls(json), WriteCertainty.ofWrite(options.getIdempotencyKey()), decoder);

@@ -2,6 +2,7 @@ package io.trivet.client.impl;
 
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.LockOptions;
 import io.trivet.api.LockStatus;
@@ -67,6 +68,11 @@ public final class ClusterClient implements TrivetClient {
     @Override
     public Future<Optional<KeyValue>> get(String key, ReadOptions options) {
         return call("get", KeyRequests.get(key, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Optional<KeyVersions>> versions(String key, ReadOptions options) {
+        return call("versions", KeyRequests.versions(key, options), options.getTimeout());
     }
 
     @Override

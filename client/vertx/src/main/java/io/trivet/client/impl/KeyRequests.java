@@ -3,6 +3,7 @@ package io.trivet.client.impl;
 import io.trivet.api.Consistency;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.WriteOptions;
@@ -28,14 +29,33 @@ final class KeyRequests {
         boolean local = options.getConsistency() == Consistency.LOCAL;
         OptionsCheck.require(
                 local == (options.getWorker() != null), "worker", "must be set exactly if the consistency is LOCAL");
+        OptionsCheck.require(!local || options.getSession() == null, "session", "is not available in a local read");
         RequestUri uri = uri(key).with("worker", options.getWorker());
         if (options.getConsistency() != Consistency.LINEARIZABLE) {
             uri.with("consistency", local ? "local" : "session");
         }
         NodeRequest<Optional<KeyValue>> request = read(key, uri, null);
         request.header("trivet-seen", "seen", options.getSeen());
+        request.joinSession(options.getSession());
         // The worker of a local read says nothing about the leader.
         request.key = local ? null : key;
+        return request;
+    }
+
+    static NodeRequest<Optional<KeyVersions>> versions(String key, ReadOptions options) {
+        OptionsCheck.require(
+                options.getConsistency() == Consistency.LINEARIZABLE && options.getWorker() == null,
+                "consistency",
+                "must be LINEARIZABLE, without a worker, to read all versions");
+        NodeRequest<Optional<KeyVersions>> request = new NodeRequest<>(
+                HttpMethod.GET,
+                uri(key).with("versions", ""),
+                Kind.QUICK,
+                response ->
+                        response.isKeyAbsent() ? Optional.empty() : Optional.of(StoredVersion.allOf(response.json())));
+        request.joinSession(options.getSession());
+        request.key = key;
+        request.allowsAbsentKey = true;
         return request;
     }
 
@@ -123,6 +143,7 @@ final class KeyRequests {
                 method, uri.with("acks", options.isAcksAll() ? "all" : null), slow ? Kind.SLOW : Kind.QUICK, decoder);
         request.header("if-match", "ifMatch", options.getIfMatch());
         request.header("if-none-match", "ifNoneMatch", options.getIfNoneMatch());
+        request.joinSession(options.getSession());
         request.key = key;
         request.body = value;
         request.certainty = WriteCertainty.ofWrite(options.getIdempotencyKey());

@@ -1,6 +1,5 @@
 package io.trivet.client.impl;
 
-import io.trivet.api.NotDoneException;
 import io.trivet.client.Lease;
 import io.trivet.client.LockRequest;
 import io.trivet.client.impl.LockRequests.Grant;
@@ -97,10 +96,7 @@ final class LockAcquisition implements LockRequest {
                 ? dispatcher.run(LockRequests.release(spec, leaseId), 0, dispatcher.deadline(null))
                 : Future.succeededFuture();
         release.onComplete(ended);
-        result.tryFail(new NotDoneException(
-                problem.type(),
-                "'" + spec.name() + "' was not acquired" + reason,
-                problem.fields().getMap()));
+        result.tryFail(problem.toNotDone().withMessage("'" + spec.name() + "' was not acquired" + reason));
     }
 
     /** Ends the request for a reason that the holder did not choose. */

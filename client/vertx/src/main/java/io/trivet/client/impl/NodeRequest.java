@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import io.trivet.api.CausalSession;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -19,6 +20,8 @@ final class NodeRequest<T> {
         /** A question about the cluster that is cheap to repeat. It has no timeout parameter. */
         STATUS
     }
+
+    private static final String SESSION = "trivet-session";
 
     final HttpMethod method;
     final String uri;
@@ -62,6 +65,8 @@ final class NodeRequest<T> {
     /** Its result ends the call and closes the call's connections. Null if nobody can abort the call. */
     Future<Problem> abortedBy;
 
+    private CausalSession session;
+
     NodeRequest(HttpMethod method, RequestUri uri, Kind kind, Function<NodeResponse, T> decoder) {
         this.method = method;
         this.uri = uri.toString();
@@ -74,6 +79,26 @@ final class NodeRequest<T> {
         if (value != null) {
             headers.put(name, OptionsCheck.headerValue(option, value));
         }
+    }
+
+    /** Sends the session's present tokens, unless the session is null. */
+    void joinSession(CausalSession joined) {
+        session = joined;
+        if (joined != null) {
+            headers.put(SESSION, joined.header());
+        }
+    }
+
+    /** Gives the response's token to the session, and throws if the token is malformed. */
+    void advanceSession(NodeResponse response) {
+        if (session != null && response.headers().contains(SESSION)) {
+            session.advance(headers.get(SESSION), response.require(SESSION));
+        }
+    }
+
+    /** A long poll waits for a change, and a session for other sites. Their times say nothing about a node. */
+    boolean measuresNode() {
+        return kind == Kind.QUICK && waitMillis == 0 && session == null;
     }
 
     boolean isResult(NodeResponse response) {

@@ -2,6 +2,7 @@ package io.trivet.client.impl;
 
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.LimitExceededException;
+import io.trivet.api.NotAtHomeException;
 import io.trivet.api.NotDoneException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -70,10 +71,16 @@ record Problem(int status, String type, String detail, JsonObject fields) {
     /** The leader stores these answers under the idempotency key, so they hold for every attempt of the write. */
     boolean isLeaderDecision() {
         return isConditionFailure()
+                || requiresHome()
                 || type.equals("no-such-key")
                 || type.equals("not-a-number")
                 || type.equals("limit-exceeded")
                 || type.equals("idempotency-key-reused");
+    }
+
+    /** Whether only the home of a shared key may run the operation, and this site is not the home. */
+    boolean requiresHome() {
+        return type.equals("not-at-home") || type.equals("needs-home");
     }
 
     private boolean isConditionFailure() {
@@ -94,6 +101,9 @@ record Problem(int status, String type, String detail, JsonObject fields) {
         }
         if (type.equals("limit-exceeded")) {
             return new LimitExceededException(detail, fields.getMap());
+        }
+        if (type.equals("not-at-home")) {
+            return new NotAtHomeException(detail, fields.getMap());
         }
         return new NotDoneException(type, fields.isEmpty() ? "Not done: " + detail : detail, fields.getMap());
     }

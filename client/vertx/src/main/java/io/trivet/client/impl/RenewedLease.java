@@ -80,7 +80,11 @@ final class RenewedLease implements Lease {
                 lose("it has expired, or somebody else has released it.");
             } else if (isHeld()) {
                 lastFailure = " The last renewal failed: " + request.failure.detail();
-                renewalTimer = runAt(ResponseTimes.now() + Math.max(RETRY_MILLIS, length.toMillis() / 50), this::renew);
+                // After its home has moved, a lease holds until it expires, but this site cannot renew it.
+                if (!request.failure.requiresHome()) {
+                    renewalTimer =
+                            runAt(ResponseTimes.now() + Math.max(RETRY_MILLIS, length.toMillis() / 50), this::renew);
+                }
             }
         });
     }

@@ -190,20 +190,22 @@ final class RetryingCall<T> {
         attempt.node.onResponse(attempt.sentAt);
         if (request.key != null && response.replica() != null) {
             client.nodes().onServed(request.key, response.replica());
-            if (request.kind == NodeRequest.Kind.QUICK && request.waitMillis == 0) {
+            if (request.measuresNode()) {
                 client.times().record(ResponseTimes.now() - attempt.sentAt);
             }
         }
-        if (!request.isResult(response)) {
-            onProblem(attempt, response, Problem.of(response.status(), response.body()));
-            return;
-        }
+        boolean isResult = request.isResult(response);
         T value;
         try {
-            value = request.decoder.apply(response);
+            request.advanceSession(response);
+            value = isResult ? request.decoder.apply(response) : null;
         } catch (RuntimeException malformed) {
             request.certainty.addDoubt();
             retry(attempt, Problem.malformed(malformed), false);
+            return;
+        }
+        if (!isResult) {
+            onProblem(attempt, response, Problem.of(response.status(), response.body()));
             return;
         }
         abandonAll();

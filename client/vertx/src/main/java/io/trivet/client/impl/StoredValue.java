@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** A key as a node reported it. Times are parsed on demand, because few callers need them. */
@@ -21,6 +22,7 @@ final class StoredValue implements KeyValue {
     private final long fencingNumber;
     private final String modifiedAt;
     private final String expiresAt;
+    private final OptionalInt conflicts;
 
     /** Reads the response to a GET. */
     StoredValue(String key, NodeResponse response) {
@@ -33,6 +35,8 @@ final class StoredValue implements KeyValue {
         fencingNumber = response.headers().contains(NodeResponse.FENCING_NUMBER) ? response.fencingNumber() : 0;
         modifiedAt = response.headers().get(HttpHeaders.LAST_MODIFIED);
         expiresAt = response.headers().get("trivet-expires-at");
+        String further = response.headers().get("trivet-conflicts");
+        conflicts = OptionalInt.of(further == null ? 0 : Integer.parseInt(further));
     }
 
     /** Reads an entry of a list, a batch or a watch. */
@@ -46,9 +50,10 @@ final class StoredValue implements KeyValue {
         fencingNumber = json.getLong("fencing_number", 0L);
         modifiedAt = json.getString("modified_at");
         expiresAt = json.getString("expires_at");
+        conflicts = OptionalInt.empty();
     }
 
-    private static Buffer decode(JsonObject value) {
+    static Buffer decode(JsonObject value) {
         return value.containsKey("text")
                 ? Buffer.buffer(value.getString("text"))
                 : Buffer.buffer(Base64.getDecoder().decode(value.getString("base64")));
@@ -107,6 +112,11 @@ final class StoredValue implements KeyValue {
     @Override
     public Optional<Instant> expiresAt() {
         return Optional.ofNullable(expiresAt).map(Instant::parse);
+    }
+
+    @Override
+    public OptionalInt conflicts() {
+        return conflicts;
     }
 
     @Override

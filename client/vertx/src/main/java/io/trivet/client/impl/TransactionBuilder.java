@@ -93,6 +93,7 @@ final class TransactionBuilder implements Transaction {
         String rule = "is not available in a transaction";
         OptionsCheck.require(options.getIfMatch() == null, "ifMatch", rule + ". Call the method ifMatch");
         OptionsCheck.require(options.getIfNoneMatch() == null, "ifNoneMatch", rule + ". Call the method ifAbsent");
+        OptionsCheck.require(options.getSession() == null, "session", rule);
         OptionsCheck.require(!options.isAcksAll(), "acksAll", rule);
     }
 
