@@ -47,4 +47,14 @@ abstract class ClientCommand {
         }
         return 0;
     }
+
+    /** Lets a person type the word, or tells a script which argument {@code --confirm} needs. */
+    final void confirm(String word, String argument) {
+        if (!streams.inputIsTerminal()) {
+            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + argument);
+        }
+        if (!streams.ask("Type '" + word + "' to go on: ").equals(word)) {
+            throw new CliFailure(CliFailure.NOT_DONE, "Cancelled. Nothing was changed.");
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.trivet.cli;
 
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
+import io.trivet.api.KeyVersions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.vertx.core.Future;
@@ -79,9 +80,35 @@ final class KeyCommands {
                 "  trivet get greeting -o json | jq -r .etag"
             })
     static final class Get extends OnKey {
+        @Option(names = "--versions", description = "Prints all versions that linked sites wrote concurrently.")
+        private boolean versions;
+
+        private int printVersions() {
+            KeyVersions all = client.versions(key).await().orElseThrow(this::notFound);
+            if (shared.json()) {
+                streams.printJson(EntryFormat.json(key, all));
+                return 0;
+            }
+            for (KeyVersions.Version version : all.versions()) {
+                streams.printFields(version.site(), version.modifiedAt().toString(), EntryFormat.text(version.value()));
+            }
+            if (all.versions().size() > 1) {
+                streams.tellPerson("To replace these versions, use 'trivet put' with: --if-match " + all.etag());
+            }
+            return 0;
+        }
+
         @Override
         int run() {
+            if (versions) {
+                return printVersions();
+            }
             KeyValue entry = client.get(key).await().orElseThrow(this::notFound);
+            int conflicts = entry.conflicts().orElse(0);
+            if (conflicts > 0) {
+                streams.tell("Linked sites wrote " + (conflicts + 1) + " versions of this key concurrently."
+                        + " To see them all, add --versions.");
+            }
             if (shared.json()) {
                 streams.printJson(EntryFormat.json(entry));
             } else if (streams.outputIsTerminal()) {

@@ -62,6 +62,7 @@ public final class TrivetCli {
         commands.put("remove", WorkerCommands.Remove::new);
         commands.put("rebalance", WorkerCommands.Rebalance::new);
         commands.put("recover", WorkerCommands.Recover::new);
+        commands.put("sites", SitesCommand::new);
     }
 
     public static void main(String[] arguments) {
@@ -124,6 +125,11 @@ public final class TrivetCli {
         CommandLine parser = command == null
                 ? allCommands()
                 : new CommandLine(command.get()).setCommandName("trivet " + arguments.get(0));
+        List<String> rest = arguments.subList(command == null ? 0 : 1, arguments.size());
+        if (command != null && !parser.getSubcommands().isEmpty()) {
+            // Otherwise "sites --url URL leave" would give the URL to "sites", and the default cluster would leave.
+            rest = CommandSyntax.withCommandFirst(rest, parser.getSubcommands().keySet(), SharedOptions::find);
+        }
         CommandSyntax.withHelpOption(parser)
                 .setExpandAtFiles(false)
                 .setOverwrittenOptionsAllowed(true)
@@ -131,9 +137,7 @@ public final class TrivetCli {
                 .setColorScheme(CommandLine.Help.defaultColorScheme(streams.hasColours() ? Ansi.ON : Ansi.OFF))
                 .setOut(streams.outputWriter())
                 .setErr(streams.errorWriter())
-                .parseArgs(arguments
-                        .subList(command == null ? 0 : 1, arguments.size())
-                        .toArray(new String[0]));
+                .parseArgs(rest.toArray(new String[0]));
         return parser;
     }
 

@@ -38,6 +38,7 @@ import picocli.CommandLine.TypeConversionException;
         footer = {
             "  ${COMMAND-FULL-NAME} add ada --role operator",
             "  ${COMMAND-FULL-NAME} add shop --role client --read shop/ --write shop/",
+            "  ${COMMAND-FULL-NAME} add us --role site",
             "  ${COMMAND-FULL-NAME} add --help"
         })
 final class UsersCommand {
@@ -158,7 +159,7 @@ final class UsersCommand {
                 names = "--role",
                 paramLabel = "ROLE",
                 required = true,
-                description = "client, viewer, backup or operator.")
+                description = "client, viewer, backup, operator, or site for a linked site.")
         private String role;
 
         @Option(names = "--read", paramLabel = "PREFIX", description = "Allows reading these keys; '' means all.")

@@ -100,12 +100,7 @@ final class WorkerCommands {
                         "--confirm is not the id of this cluster. Nothing was changed. Check the URL.");
             }
             streams.tell((String) refusal.problem().get("risk"));
-            if (!streams.inputIsTerminal()) {
-                throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + id);
-            }
-            if (!streams.ask("Type 'recover' to go on: ").equals("recover")) {
-                throw new CliFailure(CliFailure.NOT_DONE, "Cancelled. Nothing was changed.");
-            }
+            confirm("recover", id);
             return id;
         }
     }
