@@ -50,7 +50,7 @@ final class CliSitesTest {
     }
 
     private void answer(HttpServerRequest request) {
-        requests.add(request.method() + " " + request.uri().replaceFirst(".timeout=.*", ""));
+        requests.add(request.method() + " " + request.uri());
         String body = answers.get(request.method() + " " + request.path());
         request.response()
                 .setStatusCode(body == null ? 403 : 200)

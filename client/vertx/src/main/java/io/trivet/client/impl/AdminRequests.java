@@ -137,14 +137,19 @@ final class AdminRequests implements TrivetAdmin {
     public Future<JsonObject> applySitePlan(JsonObject plan, String site, boolean keepKeys) {
         RequestUri uri = new RequestUri("/v1/sites/plan").with("site", site);
         uri.with("keep_keys", keepKeys ? "true" : null);
-        NodeRequest<JsonObject> request = new NodeRequest<>(HttpMethod.PUT, uri, Kind.SLOW, NodeResponse::json);
-        request.body = plan.toBuffer();
-        return command(request, SITE_PLAN_TIMEOUT);
+        return command(planRequest(HttpMethod.PUT, uri, plan.toBuffer()), SITE_PLAN_TIMEOUT);
     }
 
     @Override
     public Future<JsonObject> leaveSites() {
-        return command(HttpMethod.DELETE, "/v1/sites/plan", null);
+        return command(planRequest(HttpMethod.DELETE, new RequestUri("/v1/sites/plan"), null));
+    }
+
+    private static NodeRequest<JsonObject> planRequest(HttpMethod method, RequestUri uri, Buffer body) {
+        NodeRequest<JsonObject> request = new NodeRequest<>(method, uri, Kind.SLOW, NodeResponse::json);
+        request.body = body;
+        request.limitedByNode = true;
+        return request;
     }
 
     private Future<JsonObject> status(RequestUri uri) {

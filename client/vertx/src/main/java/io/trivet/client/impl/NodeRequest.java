@@ -45,6 +45,9 @@ final class NodeRequest<T> {
     /** Whether an absent key is a result and not a failure. */
     boolean allowsAbsentKey;
 
+    /** Whether the node limits this slow request by itself, and accepts no timeout parameter. */
+    boolean limitedByNode;
+
     /** The duration of a long poll, or 0. */
     long waitMillis;
 
@@ -116,7 +119,7 @@ final class NodeRequest<T> {
 
     RequestOptions head(long timeoutMillis, long waitLeftMillis) {
         RequestUri target = new RequestUri(uri);
-        if (kind != Kind.STATUS) {
+        if (kind != Kind.STATUS && !limitedByNode) {
             target.with("timeout", timeoutMillis + "ms");
         }
         if (waitMillis > 0) {

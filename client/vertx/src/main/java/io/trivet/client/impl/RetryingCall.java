@@ -322,7 +322,7 @@ final class RetryingCall<T> {
         private RequestOptions head() {
             sentAt = ResponseTimes.now();
             long timeout = nodeTimeoutMillis(node, deadline - sentAt);
-            dueAt = Math.max(sentAt, waitUntil) + timeout;
+            dueAt = request.limitedByNode ? NEVER : Math.max(sentAt, waitUntil) + timeout;
             RequestOptions head = request.head(timeout, Math.max(MIN_NODE_TIMEOUT_MILLIS, waitUntil - sentAt));
             String key = request.certainty.key(client.keys());
             if (key != null) {
