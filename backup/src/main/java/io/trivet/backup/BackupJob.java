@@ -4,6 +4,7 @@ import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
 import io.trivet.backup.BackupException.Kind;
 import io.trivet.backup.format.BackupContents;
+import io.trivet.backup.format.BackupEntry;
 import io.trivet.backup.format.BackupHeader;
 import io.trivet.backup.format.BackupWriter;
 import io.trivet.backup.storage.BackupLocation;
@@ -14,6 +15,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Saves one moment of a cluster. It first receives everything, because a key can change until the stream ends. */
 public final class BackupJob {
@@ -116,8 +118,9 @@ public final class BackupJob {
             BackupWriter writer = new BackupWriter(out, header);
             spool.resolve(
                     entry -> {
-                        if (!entry.isExpiredAt(header.moment())) {
-                            writer.write(entry);
+                        Optional<BackupEntry> unexpired = entry.unexpiredAt(header.moment());
+                        if (unexpired.isPresent()) {
+                            writer.write(unexpired.get());
                         }
                     },
                     done -> progress.update("Writing", done, spool.partitionCount(), "partitions"));

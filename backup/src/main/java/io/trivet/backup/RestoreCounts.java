@@ -27,6 +27,7 @@ public final class RestoreCounts {
 
     private final long[] counts = new long[Fate.values().length];
     private final List<String> conflicts = new ArrayList<>();
+    private long keysWithFurtherVersions;
 
     synchronized void add(Fate fate, String key) {
         counts[fate.ordinal()]++;
@@ -37,6 +38,15 @@ public final class RestoreCounts {
 
     public synchronized long of(Fate fate) {
         return counts[fate.ordinal()];
+    }
+
+    synchronized void addKeyWithFurtherVersions() {
+        keysWithFurtherVersions++;
+    }
+
+    /** A restore writes only the shown version of these keys. Each also has a fate. */
+    public synchronized long keysWithFurtherVersions() {
+        return keysWithFurtherVersions;
     }
 
     synchronized long total() {

@@ -203,12 +203,18 @@ public final class RestoreJob {
                 return;
             }
             Optional<Fate> excluded = exclusion(entry.key(), entry.type(), entry.expiryMillis() != 0, options.skip());
-            if (excluded.isPresent() || entry.isExpiredAt(Instant.now().plus(clusterClockLead))) {
+            Optional<BackupEntry> unexpired = entry.unexpiredAt(Instant.now().plus(clusterClockLead));
+            if (excluded.isPresent() || unexpired.isEmpty()) {
                 counts.add(excluded.orElse(Fate.EXPIRED), entry.key());
                 return;
             }
-            batch.add(entry);
-            batchBytes += entry.key().length() + entry.value().length;
+            BackupEntry shown = unexpired.get();
+            if (shown.hasFurtherVersions()) {
+                counts.addKeyWithFurtherVersions();
+            }
+            // A waiting batch must not hold the further versions, because its limit does not count them.
+            batch.add(new BackupEntry(shown.key(), shown.version(), shown.expiryMillis(), shown.type(), shown.value()));
+            batchBytes += shown.key().length() + shown.value().length;
             if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
                 send();
                 // The second half waits in the executor, so that no thread idles behind one slow batch.

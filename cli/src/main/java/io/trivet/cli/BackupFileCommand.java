@@ -3,8 +3,11 @@ package io.trivet.cli;
 import io.trivet.backup.BackupSource;
 import io.trivet.backup.StoredBackup;
 import io.trivet.backup.format.BackupEntry;
+import io.trivet.backup.format.SavedVersion;
 import io.trivet.backup.storage.BackupLocation;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -81,14 +84,42 @@ abstract class BackupFileCommand {
         @Option(names = "--keys", description = "Lists the keys that start with --prefix, in no particular order.")
         private boolean keys;
 
+        @Option(
+                names = "--versions",
+                description = "Prints each key that has several versions from linked sites, as JSON with all values.")
+        private boolean versions;
+
         @Override
         int execute(StandardStreams streams) {
-            if (keys) {
+            if (versions) {
+                BackupOutput.run(streams, unused -> open().read(entry -> printVersions(entry, streams)));
+            } else if (keys) {
                 BackupOutput.run(streams, unused -> open().read(entry -> print(entry, streams)));
             } else {
                 BackupOutput.describe(verify(streams), json(), streams);
             }
             return 0;
+        }
+
+        private void printVersions(BackupEntry entry, StandardStreams streams) {
+            if (entry.hasFurtherVersions() && entry.key().startsWith(prefix)) {
+                JsonArray all = new JsonArray(
+                        entry.versions().stream().map(Inspect::toJson).toList());
+                streams.printJson(JsonObject.of("key", entry.key(), "versions", all));
+            }
+        }
+
+        private static JsonObject toJson(SavedVersion version) {
+            JsonObject json = JsonObject.of("site", version.site(), "count", version.count())
+                    .put(
+                            "modified_at",
+                            Instant.ofEpochMilli(version.modifiedMillis()).toString());
+            if (version.expiryMillis() != 0) {
+                json.put(
+                        "expires_at",
+                        Instant.ofEpochMilli(version.expiryMillis()).toString());
+            }
+            return json.put("type", version.type()).put("value", EntryFormat.json(version.value()));
         }
 
         private void print(BackupEntry entry, StandardStreams streams) {

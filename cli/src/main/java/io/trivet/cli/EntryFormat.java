@@ -47,7 +47,7 @@ final class EntryFormat {
         return JsonObject.of("key", key, "etag", all.etag(), "clock", all.clock(), "versions", versions);
     }
 
-    private static JsonObject json(byte[] value) {
+    static JsonObject json(byte[] value) {
         return asText(value)
                 .map(text -> JsonObject.of("text", text))
                 .orElseGet(() -> JsonObject.of("base64", Base64.getEncoder().encodeToString(value)));

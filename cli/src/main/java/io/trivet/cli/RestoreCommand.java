@@ -41,7 +41,7 @@ final class RestoreCommand extends ClientCommand {
     private Existing existing = Existing.FAIL;
 
     @Option(
-            names = "--skip",
+            names = {"--skip", "--skip-prefix"},
             paramLabel = "PREFIX",
             description = "Leaves out the keys that start with this text. You can repeat this option.")
     private List<String> skip = new ArrayList<>();
@@ -63,6 +63,7 @@ final class RestoreCommand extends ClientCommand {
         } else {
             printTable(result);
         }
+        tellFurtherVersions(result);
         try {
             RestoreJob.requireNoConflicts(result.counts());
         } catch (BackupException conflict) {
@@ -71,12 +72,22 @@ final class RestoreCommand extends ClientCommand {
         return 0;
     }
 
+    private void tellFurtherVersions(RestoreJob.Result result) {
+        long keys = result.counts().keysWithFurtherVersions();
+        if (keys > 0) {
+            streams.tell(BackupOutput.count(keys) + (keys == 1 ? " key has" : " keys have")
+                    + " further versions from linked sites. A restore writes only the version that a read shows."
+                    + " To get all versions, run: trivet backup inspect "
+                    + PrintableText.line(result.backup().path()) + " --versions");
+        }
+    }
+
     private void printJson(RestoreJob.Result result) {
         JsonObject json = JsonObject.of("backup", BackupOutput.json(result.backup()), "dry_run", dryRun);
         for (Fate fate : Fate.values()) {
             json.put(fate.name().toLowerCase(Locale.ROOT), result.counts().of(fate));
         }
-        streams.printJson(json);
+        streams.printJson(json.put("with_further_versions", result.counts().keysWithFurtherVersions()));
     }
 
     private void printTable(RestoreJob.Result result) {

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -37,6 +39,27 @@ class BackupFormatTest {
                 ENTRIES.stream().map(BackupEntry::encode).toArray(),
                 entries.stream().map(BackupEntry::encode).toArray());
         assertArrayEquals(decompress(sample), decompress(file()));
+    }
+
+    /** {@code BackupEndpointsTest} checks that a node sends these bytes. */
+    @Test
+    void keepsAllVersionsOfASharedKeyUntilEachExpires() throws IOException {
+        byte[] bytes = HexFormat.of()
+                .parseHex("00016b" + "0000000000000003" + "00000000000000ff" + "800174" + "0000000176" + "0002"
+                        + "000465752e31" + "0000000000000004" + "0000000000000009"
+                        + "000475732e31" + "0000000000000002" + "0000000000000008" + "0000000000000000" + "000175"
+                        + "0000000177");
+        BackupEntry entry = BackupEntry.read(new DataInputStream(new ByteArrayInputStream(bytes)));
+        assertEquals(
+                List.of("eu.1", "us.1"),
+                entry.versions().stream().map(SavedVersion::site).toList());
+        assertArrayEquals(
+                bytes,
+                entry.unexpiredAt(Instant.ofEpochMilli(254)).orElseThrow().encode());
+
+        BackupEntry later = entry.unexpiredAt(Instant.ofEpochMilli(255)).orElseThrow();
+        assertArrayEquals(new byte[] {'w'}, later.value());
+        assertEquals(List.of("u", 0L, false), List.of(later.type(), later.expiryMillis(), later.hasFurtherVersions()));
     }
 
     @Test

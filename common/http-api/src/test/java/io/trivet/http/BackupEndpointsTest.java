@@ -8,8 +8,13 @@ import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.KeyState.Content.Value;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.TestVersions;
+import io.trivet.core.sites.Version;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -88,6 +93,25 @@ final class BackupEndpointsTest {
                         "U00000001" + "000164" + "0000000000000000"),
                 frames.subList(1, frames.size() - 1));
         assertTrue(frames.get(frames.size() - 1).matches("E\\{\"moment\":\".*Z\",\"holds\":1}"), frames::toString);
+    }
+
+    @Test
+    void streamsAllVersionsOfASharedKey() throws IOException, InterruptedException {
+        Bytes shared = TestVersions.conflict(
+                new Version(new SiteId("eu", 1), 4, 9, 255, new Value(Bytes.utf8("v"), "t")),
+                new Version(new SiteId("us", 1), 2, 8, KeyState.NEVER, new Value(Bytes.utf8("w"), "u")));
+        ListedKey item = new ListedKey(
+                Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, ListedKey.Payload.of(Bytes.utf8("v"), shared));
+        SERVER.backups = (request, timeout) -> request.partition() == 1 && request.step() instanceof Step.Copy
+                ? Future.succeededFuture(new BackupResponse(Status.DONE, List.of(item), List.of()))
+                : respond(Status.DONE);
+
+        assertEquals(
+                "C00000001" + "00016b" + "0000000000000003" + "00000000000000ff" + "800174" + "0000000176" + "0002"
+                        + "000465752e31" + "0000000000000004" + "0000000000000009"
+                        + "000475732e31" + "0000000000000002" + "0000000000000008" + "0000000000000000" + "000175"
+                        + "0000000177",
+                frames("/v1/backup").get(1));
     }
 
     @Test

@@ -12,17 +12,42 @@ import io.vertx.sqlclient.Tuple;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Lists one page of keys across several partitions, in key order and optionally with values. It skips tombstones,
  * internal keys and expired keys.
+ *
+ * <p>The state of a shared row may hold further versions, so it counts towards the size of a page.
  */
 final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
+    private static final String SQL = Fence.READ_GUARD + """
+            select l.key, case when l.bytes_before < $9 then l.state end,
+              case when $8 and l.bytes_before < $9 then l.value end, l.size, l.bytes_before, l.place
+            from f left join lateral (
+              select a.*, sum(a.bytes) over (order by a.key rows unbounded preceding) - a.bytes as bytes_before
+              from (
+                select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
+                  lateral (
+                    select key, state, octet_length(value) as size, case when $8 then value end as value,
+                      case when $8 then octet_length(value) else 0 end
+                        + case when %1$s then octet_length(state) else 0 end as bytes,
+                      row_number() over (order by r.key rows unbounded preceding) as place
+                    from rows r
+                    where r.partition = i.partition and r.fill = coalesce(p.fill, 0)
+                      and r.key >= $4 and r.key < $5
+                      and r.value is not null
+                      and (r.due_at is null or r.due_at not between 1 and $7 or $11 and %1$s)
+                    order by r.key limit $10
+                  ) r
+                order by r.key limit $6
+              ) a
+            ) l on true
+            order by l.key""".formatted(RowColumns.IS_SHARED);
 
     /**
      * @param partitionLimit the page ends early if one partition has more of its keys than this
-     * @param maxBytes a page with values ends once the values reach this size
+     * @param valueBytes the page ends once its values reach this size; 0 lists no values
+     * @param withExpiredShared also lists expired shared keys, because another version may outlive the shown one
      */
     record Request(
             List<Integer> partitions,
@@ -30,44 +55,34 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
             Bytes after,
             int limit,
             int partitionLimit,
-            boolean withValues,
-            long maxBytes,
-            long expiryCutoff) {
+            long valueBytes,
+            long expiryCutoff,
+            boolean withExpiredShared) {
+
+        boolean withValues() {
+            return valueBytes > 0;
+        }
+
+        long maxBytes() {
+            return withValues() ? valueBytes : PostgresStore.MAX_LIST_BYTES;
+        }
 
         boolean endedEarly(ListPage page) {
             return page.hasMore()
+                    && partitionLimit < limit
                     && page.items().size() < limit
-                    && !(withValues
-                            && page.items().stream().mapToLong(ListedKey::size).sum() >= maxBytes);
+                    && !(withValues()
+                            && page.items().stream().mapToLong(ListedKey::size).sum() >= valueBytes);
         }
 
         Request withoutPartitionLimit() {
-            return new Request(partitions, prefix, after, limit, limit, withValues, maxBytes, expiryCutoff);
+            return new Request(partitions, prefix, after, limit, limit, valueBytes, expiryCutoff, withExpiredShared);
         }
     }
 
     @Override
     public String sql() {
-        return Fence.READ_GUARD + """
-                select l.key, l.state, case when $8 and l.bytes_before < $9 then l.value end,
-                  l.size, l.bytes_before, l.place
-                from f left join lateral (
-                  select a.*, sum(a.size) over (order by a.key rows unbounded preceding) - a.size as bytes_before
-                  from (
-                    select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
-                      lateral (
-                        select key, state, octet_length(value) as size, case when $8 then value end as value,
-                          row_number() over (order by r.key rows unbounded preceding) as place
-                        from rows r
-                        where r.partition = i.partition and r.fill = coalesce(p.fill, 0)
-                          and r.key >= $4 and r.key < $5
-                          and r.value is not null and (r.due_at is null or r.due_at not between 1 and $7)
-                        order by r.key limit $10
-                      ) r
-                    order by r.key limit $6
-                  ) a
-                ) l on true
-                order by l.key""";
+        return SQL;
     }
 
     @Override
@@ -81,9 +96,10 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
                 .addValue(Buffer.buffer(prefixEnd(prefix)))
                 .addValue(request.limit + 1L)
                 .addValue(request.expiryCutoff)
-                .addValue(request.withValues)
-                .addValue(request.maxBytes)
-                .addValue(request.partitionLimit + 1L);
+                .addValue(request.withValues())
+                .addValue(request.maxBytes())
+                .addValue(request.partitionLimit + 1L)
+                .addValue(request.withExpiredShared);
     }
 
     /** Returns the smallest key above all keys of clients with this prefix. */
@@ -106,11 +122,11 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
             if (row.getValue(0) == null) {
                 break;
             }
-            boolean full = request.withValues && row.getLong("bytes_before") >= request.maxBytes;
+            boolean full = row.getLong("bytes_before") >= request.maxBytes();
             if (full || items.size() == request.limit || row.getLong("place") > request.partitionLimit) {
                 return List.of(new ListPage(items, true));
             }
-            items.add(item(row, request.withValues));
+            items.add(item(row, request.withValues()));
         }
         return List.of(new ListPage(items, false));
     }
@@ -126,6 +142,6 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
                 state.writtenAt(),
                 value.mediaType(),
                 row.getInteger("size"),
-                withValue ? Optional.of(value.bytes()) : Optional.empty());
+                withValue ? ListedKey.Payload.of(value.bytes(), state.clock().shared()) : ListedKey.Payload.NONE);
     }
 }

@@ -26,7 +26,7 @@ public final class PostgresStore implements ReplicaStorage {
     /** A longer key might not fit into the index. */
     public static final int MAX_KEY_BYTES = 1_024;
 
-    private static final long MAX_LIST_BYTES = 1 << 20;
+    static final long MAX_LIST_BYTES = 1 << 20;
     /** A generous bound on the difference between the clocks of two leaders. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
@@ -205,20 +205,26 @@ public final class PostgresStore implements ReplicaStorage {
     @Override
     public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
         long past = context.scheduler().wallClockMillis() - MAX_CLOCK_SKEW_MILLIS;
-        return list(partitions, prefix, after, limit, valueBytes, past);
+        return list(partitions, prefix, after, limit, valueBytes, past, true);
     }
 
     /** Lists the keys that have not expired by this worker's clock. A page holds about 1 MiB of values at most. */
     public Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {
         long now = context.scheduler().wallClockMillis();
-        return list(partitions, Bytes.EMPTY, after, limit, values ? MAX_LIST_BYTES : 0, now);
+        return list(partitions, Bytes.EMPTY, after, limit, values ? MAX_LIST_BYTES : 0, now, false);
     }
 
     private Future<ListPage> list(
-            List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes, long expiryCutoff) {
+            List<Integer> partitions,
+            Bytes prefix,
+            Bytes after,
+            int limit,
+            long valueBytes,
+            long expiryCutoff,
+            boolean withExpiredShared) {
         int partitionLimit = KeyHash.likelyShare(limit, 1, partitions.size());
         ListQuery.Request request = new ListQuery.Request(
-                partitions, prefix, after, limit, partitionLimit, valueBytes > 0, valueBytes, expiryCutoff);
+                partitions, prefix, after, limit, partitionLimit, valueBytes, expiryCutoff, withExpiredShared);
         return scan(partitions, prefix, () -> queries.list(request));
     }
 

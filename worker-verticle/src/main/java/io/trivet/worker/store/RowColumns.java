@@ -24,6 +24,9 @@ final class RowColumns {
     static final String IN_PARTITION =
             "r.partition = $3 and r.fill = coalesce((select fill from partitions where partition = $3), 0)";
 
+    /** True if linked sites share the row {@code r}. The row's flags follow the format. */
+    static final String IS_SHARED = "(get_byte(substring(r.state for 2), 1) & " + RowCodec.IS_SHARED + " <> 0)";
+
     /** The first byte of the column {@code state}. It lets a later release read the rows of an earlier one. */
     private static final int FORMAT = 1;
 

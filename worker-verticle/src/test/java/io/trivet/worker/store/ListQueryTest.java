@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
@@ -110,6 +111,32 @@ class ListQueryTest {
         KeyState expiring = new KeyState(
                 state.content(), state.etag(), state.version(), at, state.writtenAt(), state.clock(), state.recent());
         return new Row.Entry(Bytes.utf8(key), new Row(stamp(1, 1), expiring));
+    }
+
+    private static Row.Entry shared(String key, long expiresAt, Bytes versions) {
+        KeyState state = entry(key, 1, 1, "v").row().state();
+        KeyState shared =
+                new KeyState(state.content(), state.etag(), 1, expiresAt, 0, new KeyClock(1, versions), state.recent());
+        return new Row.Entry(Bytes.utf8(key), new Row(stamp(1, 1), shared));
+    }
+
+    @Test
+    void countsTheFurtherVersionsOfSharedKeys() {
+        Bytes versions = Bytes.utf8("v".repeat(600_000));
+        List.of("a", "b", "c").forEach(key -> store(0, shared(key, KeyState.NEVER, versions)));
+        ListPage page = await(store.list(ALL, Bytes.EMPTY, Bytes.EMPTY, 10, 500_000));
+        assertEquals(
+                List.of(versions), page.items().stream().map(ListedKey::shared).toList());
+        assertTrue(page.hasMore());
+        assertEquals(List.of("a", "b"), keys(list("", "", 10)));
+        assertTrue(list("", "", 10).hasMore());
+    }
+
+    @Test
+    void leavesTheExpiryOfASharedKeyToTheLeader() {
+        store(0, shared("a", 5, Bytes.utf8("a version that never expires")));
+        assertEquals(List.of("a"), keys(list("", "", 10)));
+        assertEquals(List.of(), keys(await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
     }
 
     @Test

@@ -91,7 +91,7 @@ final class BackupCodec {
 
     static void writeResponse(ByteWriter out, BackupResponse response) {
         out.writeByte(STATUSES.indexOf(response.status()));
-        out.writeList(response.values(), RpcCodec::writeListedKey);
+        out.writeList(response.values(), BackupCodec::writeValue);
         out.writeList(response.deleted(), ByteWriter::writeBytes);
         out.writeList(new TreeMap<>(response.intents()).entrySet(), (to, entry) -> {
             to.writeBytes(entry.getKey());
@@ -117,9 +117,27 @@ final class BackupCodec {
         return intents;
     }
 
+    private static void writeValue(ByteWriter out, ListedKey item) {
+        out.writeBytes(item.value().orElseThrow());
+        out.writeBytes(item.key());
+        out.writeStamp(item.etag());
+        out.writeVarint(item.version());
+        out.writeExpiry(item.expiresAt());
+        out.writeVarint(item.writtenAt());
+        out.writeString(item.contentType());
+        out.writeBytes(item.shared());
+    }
+
     private static ListedKey readValue(ByteReader in) {
-        ListedKey item = RpcCodec.readListedKey(in);
-        require(item.value().isPresent(), "a key of a backup without its value");
-        return item;
+        Bytes value = in.readBytes();
+        return new ListedKey(
+                in.readBytes(),
+                in.readStamp(),
+                in.readVarint(),
+                in.readExpiry(),
+                in.readVarint(),
+                in.readString(),
+                value.length(),
+                ListedKey.Payload.of(value, in.readBytes()));
     }
 }

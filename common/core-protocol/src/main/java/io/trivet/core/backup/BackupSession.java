@@ -11,6 +11,7 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
+import io.trivet.core.sites.SitePlan;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -242,6 +243,6 @@ final class BackupSession implements WriteObservers.Observer {
     }
 
     private boolean covers(Bytes key) {
-        return key.startsWith(prefix) && !key.equals(PurgeWatermark.KEY);
+        return key.startsWith(prefix) && !key.equals(PurgeWatermark.KEY) && !key.startsWith(SitePlan.RESERVED);
     }
 }

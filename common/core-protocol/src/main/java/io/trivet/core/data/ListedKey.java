@@ -6,7 +6,6 @@ import java.util.Optional;
  * One key of a listing. Deleted keys are not listed.
  *
  * @param size the size of the value in bytes
- * @param value present only if the request included values
  */
 public record ListedKey(
         Bytes key,
@@ -16,7 +15,32 @@ public record ListedKey(
         long writtenAt,
         String contentType,
         int size,
-        Optional<Bytes> value) {
+        Payload payload) {
+    /**
+     * Both parts are empty unless the request included values.
+     *
+     * @param shared the {@link KeyClock#shared} bytes. Only a backup sends them to another node.
+     */
+    public record Payload(Optional<Bytes> value, Bytes shared) {
+        public static final Payload NONE = new Payload(Optional.empty(), Bytes.EMPTY);
+
+        public static Payload of(Bytes value, Bytes shared) {
+            return new Payload(Optional.of(value), shared);
+        }
+    }
+
+    public ListedKey(
+            Bytes key,
+            RowStamp etag,
+            long version,
+            long expiresAt,
+            long writtenAt,
+            String contentType,
+            int size,
+            Optional<Bytes> value) {
+        this(key, etag, version, expiresAt, writtenAt, contentType, size, new Payload(value, Bytes.EMPTY));
+    }
+
     /** Returns empty for a tombstone. */
     public static Optional<ListedKey> of(Bytes key, Row row, boolean withValue) {
         KeyState state = row.state();
@@ -31,6 +55,14 @@ public record ListedKey(
                 state.writtenAt(),
                 content.mediaType(),
                 content.bytes().length(),
-                withValue ? Optional.of(content.bytes()) : Optional.empty()));
+                withValue ? Payload.of(content.bytes(), state.clock().shared()) : Payload.NONE));
+    }
+
+    public Optional<Bytes> value() {
+        return payload.value;
+    }
+
+    public Bytes shared() {
+        return payload.shared;
     }
 }

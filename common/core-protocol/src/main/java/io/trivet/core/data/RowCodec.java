@@ -17,7 +17,7 @@ public final class RowCodec {
     private static final int HAS_VALUE = 1;
     private static final int ETAG_IS_STAMP = 2;
     private static final int HAS_FENCING_NUMBER = 4;
-    private static final int IS_SHARED = 8;
+    public static final int IS_SHARED = 8;
     private static final int HAS_TRANSACTIONS = 16;
     private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | HAS_FENCING_NUMBER | IS_SHARED;
 

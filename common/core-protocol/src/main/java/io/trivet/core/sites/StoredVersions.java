@@ -2,6 +2,7 @@ package io.trivet.core.sites;
 
 import io.trivet.core.data.KeyState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,14 @@ record StoredVersions(int validFrom, SharedRow hidden, Optional<Origin> shown) {
                 validFrom,
                 row.without(version -> shown.equals(Optional.of(version))),
                 shown.map(version -> new Origin(version.site(), version.count(), version.writtenAt())));
+    }
+
+    List<Version> shownFirst(KeyState.Content.Value value, long expiresAt) {
+        List<Version> versions = new ArrayList<>(hidden.versions());
+        shown.ifPresent(
+                origin -> versions.add(new Version(origin.site, origin.count, origin.writtenAt, expiresAt, value)));
+        Collections.reverse(versions);
+        return versions;
     }
 
     SharedRow toRow(KeyState state) {

@@ -1,7 +1,9 @@
 package io.trivet.core.sites;
 
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * One write of a shared key that no other write has replaced. Its site and its count identify it.
@@ -14,6 +16,15 @@ public record Version(SiteId site, long count, long writtenAt, long expiresAt, K
     static final Comparator<Version> ORDER = Comparator.comparingLong(Version::writtenAt)
             .thenComparing(Version::site)
             .thenComparingLong(Version::count);
+
+    /** Returns the shown version, and then the others from the latest on. An unshared key has none. */
+    public static List<Version> allOf(ListedKey item) {
+        if (item.shared().isEmpty()) {
+            return List.of();
+        }
+        KeyState.Content.Value shown = new KeyState.Content.Value(item.value().orElseThrow(), item.contentType());
+        return SiteCodec.decodeStored(item.shared()).shownFirst(shown, item.expiresAt());
+    }
 
     boolean isSameWrite(Version other) {
         return site.equals(other.site) && count == other.count;

@@ -6,6 +6,7 @@ import io.trivet.core.backup.BackupSink;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.sites.Version;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -29,6 +30,9 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
 
     /** The bytes of an entry besides its key, type and value. */
     private static final int ENTRY_BYTES = 24;
+
+    /** This bit in the length of an entry's type says that versions follow the value. */
+    private static final int HAS_VERSIONS = 0x8000;
 
     private final JsonObject header;
     private final BackupDriver driver;
@@ -119,21 +123,51 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
 
     private void writeEntries(char type, int partition, List<ListedKey> values, List<Bytes> deleted) {
         int expectedBytes = values.stream()
-                .mapToInt(item ->
-                        ENTRY_BYTES + item.key().length() + item.contentType().length() + item.size())
+                .mapToInt(item -> ENTRY_BYTES
+                        + item.key().length()
+                        + item.contentType().length()
+                        + item.size()
+                        + item.shared().length())
                 .sum();
         Buffer frame = newFrame(type, expectedBytes).appendInt(partition);
         for (ListedKey item : values) {
-            byte[] value = item.value().orElseThrow().array();
-            appendShort(frame, item.key().array())
-                    .appendLong(item.version())
-                    .appendLong(item.expiresAt() == KeyState.NEVER ? 0 : item.expiresAt());
-            appendShort(frame, item.contentType().getBytes(StandardCharsets.UTF_8))
-                    .appendInt(value.length)
-                    .appendBytes(value);
+            List<Version> versions = Version.allOf(item);
+            appendShort(frame, item.key().array()).appendLong(item.version());
+            appendValue(
+                    frame, item.expiresAt(), item.contentType(), item.value().orElseThrow(), !versions.isEmpty());
+            if (!versions.isEmpty()) {
+                appendVersions(frame, versions);
+            }
         }
         deleted.forEach(key -> appendShort(frame, key.array()).appendLong(0));
         write(frame);
+    }
+
+    private static void appendVersions(Buffer frame, List<Version> versions) {
+        frame.appendUnsignedShort(versions.size());
+        for (int i = 0; i < versions.size(); i++) {
+            Version version = versions.get(i);
+            appendShort(frame, version.site().toString().getBytes(StandardCharsets.UTF_8))
+                    .appendLong(version.count())
+                    .appendLong(version.writtenAt());
+            if (i > 0) {
+                appendValue(
+                        frame,
+                        version.expiresAt(),
+                        version.value().mediaType(),
+                        version.value().bytes(),
+                        false);
+            }
+        }
+    }
+
+    private static void appendValue(Buffer frame, long expiresAt, String type, Bytes value, boolean hasVersions) {
+        byte[] typeBytes = type.getBytes(StandardCharsets.UTF_8);
+        frame.appendLong(expiresAt == KeyState.NEVER ? 0 : expiresAt)
+                .appendUnsignedShort(typeBytes.length | (hasVersions ? HAS_VERSIONS : 0))
+                .appendBytes(typeBytes)
+                .appendInt(value.length())
+                .appendBytes(value.array());
     }
 
     private static Buffer appendShort(Buffer frame, byte[] bytes) {

@@ -126,7 +126,7 @@ public final class InMemoryRows {
                 .toList();
         int count = 0;
         for (long bytes = 0; count < Math.min(limit, all.size()) && (valueBytes == 0 || bytes < valueBytes); count++) {
-            bytes += all.get(count).size();
+            bytes += all.get(count).size() + all.get(count).shared().length();
         }
         return new ReplicaStorage.ListPage(all.subList(0, count), count < all.size());
     }
