@@ -52,7 +52,7 @@ final class SitesCommand extends ClientCommand {
     private void printPlan(JsonObject status) {
         AlignedTable summary =
                 new AlignedTable().row("Site", status.getString("site")).row("State", stateOf(status));
-        if (hasState(status, "waiting")) {
+        if (status.containsKey("reason")) {
             summary.row("Reason", status.getString("reason"));
         }
         JsonObject plan = status.getJsonObject("plan");

@@ -87,8 +87,7 @@ final class SiteConnections implements LinkTransport {
     /** The workers rely on the limits that the HTTP API sets for clients. */
     private static void check(Bytes key, SharedRow row) {
         RequestFieldParser.key(key.array());
-        boolean valid = SiteCodec.encode(row, SiteCodec::writeRow).length()
-                        <= MAX_ROW_BYTES
+        boolean valid = SiteCodec.encode(row, SiteCodec::writeRow).length() <= MAX_ROW_BYTES
                 && row.versions().stream()
                         .allMatch(version ->
                                 MEDIA_TYPE.matcher(version.value().mediaType()).matches());

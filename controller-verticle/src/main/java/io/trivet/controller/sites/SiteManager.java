@@ -1,7 +1,5 @@
 package io.trivet.controller.sites;
-import io.trivet.core.sites.SitePlan;
 
-import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.link.SiteLinks;
@@ -9,13 +7,13 @@ import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
 import io.trivet.core.sites.PlanAgreement;
 import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sites.SitePlan;
 import io.trivet.core.sites.SiteProposal;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -88,10 +86,11 @@ public final class SiteManager {
                 offer = SiteOffer.NONE;
                 return Future.succeededFuture();
             }
-agreeIfNeeded(running.site(), stored, previous);
+            agreeIfNeeded(running.site(), stored, previous);
             return running.follow(offer.plan(), previous)
                     .map(installed -> obstacle)
-                    .otherwise(cause -> Optional.of("A partition of this site has not stored the plan: " + cause.getMessage()))
+                    .otherwise(cause ->
+                            Optional.of("A partition of this site has not stored the plan: " + cause.getMessage()))
                     .compose(reason -> records.storeReport(running.report(reason)));
         });
     }
@@ -99,15 +98,21 @@ agreeIfNeeded(running.site(), stored, previous);
     /** Does not wait, because an unreachable site must not delay the reports. */
     private void agreeIfNeeded(SiteLinks.LocalSite site, SiteRecords.Stored<SiteOffer> own, SiteReport report) {
         // A link also fails if its site has joined again, or has the next plan already.
-        boolean linksWork = report.links().stream().allMatch(link -> link.error().isEmpty());
+        boolean linksWork =
+                report.links().stream().allMatch(link -> link.error().isEmpty());
         if (!offer.proposal().cluster().equals(site.cluster())) {
-            obstacle = Optional.of("This cluster was recovered, so it may have lost writes. Run 'trivet sites leave'," + " delete the shared keys here, and apply the plan again.");
+            obstacle = Optional.of("This cluster was recovered, so it may have lost writes. Run 'trivet sites leave',"
+                    + " delete the shared keys here, and apply the plan again.");
         } else if (report.confirms(offer) && linksWork) {
             obstacle = Optional.empty();
         } else if (agreement.isComplete()) {
             agreement = agree(own.value())
-                    .compose(plan -> plan.equals(own.value().plan()) ? Future.succeededFuture() : records.storeOffer(new SiteOffer(plan, own.value().proposal()), own.unchanged()))
-                    .andThen(result -> obstacle = Optional.ofNullable(result.cause()).map(Throwable::getMessage).map(SiteHttpClient::shorten));
+                    .compose(plan -> plan.equals(own.value().plan())
+                            ? Future.succeededFuture()
+                            : records.storeOffer(new SiteOffer(plan, own.value().proposal()), own.unchanged()))
+                    .andThen(result -> obstacle = Optional.ofNullable(result.cause())
+                            .map(Throwable::getMessage)
+                            .map(SiteHttpClient::shorten));
         }
     }
 
@@ -119,7 +124,9 @@ agreeIfNeeded(running.site(), stored, previous);
                         .map(site -> connections.offer(site).map(theirs -> offers.put(site, theirs)))
                         .toList())
                 .map(all -> PlanAgreement.agree(wanted, offers))
-                .recover(cause -> PlanAgreement.adopt(own, offers.values()).map(Future::succeededFuture).orElseGet(() -> Future.failedFuture(cause)));
+                .recover(cause -> PlanAgreement.adopt(own, offers.values())
+                        .map(Future::succeededFuture)
+                        .orElseGet(() -> Future.failedFuture(cause)));
     }
 
     /** Every step is repeated. The report shows a failure that lasts. */

@@ -142,7 +142,7 @@ final class AdminRequests implements TrivetAdmin {
 
     @Override
     public Future<JsonObject> leaveSites() {
-        return command(planRequest(HttpMethod.DELETE, new RequestUri("/v1/sites/plan"), null));
+        return command(planRequest(HttpMethod.DELETE, new RequestUri("/v1/sites/plan"), null), SITE_PLAN_TIMEOUT);
     }
 
     private static NodeRequest<JsonObject> planRequest(HttpMethod method, RequestUri uri, Buffer body) {

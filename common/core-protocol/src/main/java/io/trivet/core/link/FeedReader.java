@@ -104,7 +104,8 @@ final class FeedReader {
     }
 
     /** The other site gets the cursor, so it must not name a key that is not shared. */
-private void scanAfter(Bytes key) { cursor = cursor.withScanFrom(sharing.plan().nextSharedFrom(key.successor()));
+    private void scanAfter(Bytes key) {
+        cursor = cursor.withScanFrom(sharing.plan().nextSharedFrom(key.successor()));
     }
 
     /** Returns whether the rows of all items were read. */

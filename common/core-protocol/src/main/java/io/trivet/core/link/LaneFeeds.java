@@ -36,7 +36,9 @@ public final class LaneFeeds {
         Leader leader = found.get();
         if (request instanceof FeedRequest.Install install) {
             return update(
-                    leader, known -> PartitionSharing.install(known, install.plan(), install.self(), leader.ballot())).compose(done -> sharing(leader, install.plan().hash()).map(done));
+                            leader,
+                            known -> PartitionSharing.install(known, install.plan(), install.self(), leader.ballot()))
+                    .compose(done -> sharing(leader, install.plan().hash()).map(done));
         }
         if (request instanceof FeedRequest.Acknowledge ack) {
             return sharing(leader, ack.planHash())

@@ -1,5 +1,4 @@
 package io.trivet.core.link;
-import java.util.function.BooleanSupplier;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Ballot;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Answers the pulls of other sites. Any node can do this, because it keeps no state. */
@@ -54,13 +54,14 @@ public final class PullSource {
      *
      * @param isLate ends the response early. A slow site would otherwise never answer within the timeout.
      */
- public Future<Response> pull(Request request, BooleanSupplier isLate) {
+    public Future<Response> pull(Request request, BooleanSupplier isLate) {
         if (!request.cluster.equals(site.cluster())) {
             return Future.failedFuture(new LinkException("this cluster was restored or recovered, or is another site"));
         }
         return records.progress(request.target, request.source)
                 .map(stored -> received(stored.value(), request))
-                .compose(received -> records.beginRound().compose(round -> new Round(request, round).read(received, isLate)));
+                .compose(received ->
+                        records.beginRound().compose(round -> new Round(request, round).read(received, isLate)));
     }
 
     private static List<Ballot> received(LinkProgress progress, Request request) {
@@ -90,7 +91,8 @@ public final class PullSource {
                     .sorted(Comparator.comparingLong(partition ->
                             KeyHash.hash(Bytes.utf8(number + "/" + partition).array())))
                     .toList();
-            return FutureSequence.forEachInBatches(order, partition -> isLate.getAsBoolean() ? Future.succeededFuture() : readPage(partition))
+            return FutureSequence.forEachInBatches(
+                            order, partition -> isLate.getAsBoolean() ? Future.succeededFuture() : readPage(partition))
                     .map(all -> new Response(number, received, site.partitions(), pages, failure));
         }
 

@@ -62,7 +62,7 @@ public final class SiteLinks {
         SiteId self = plan.siteOf(site.cluster).orElseThrow();
         // After a change of the controller, one unavailable partition must not stop all links.
         int missing = previous.planVersion() == plan.version() ? 0 : site.partitions;
-List<Integer> all = IntStream.range(0, missing).boxed().toList();
+        List<Integer> all = IntStream.range(0, missing).boxed().toList();
         return FutureSequence.forEachInBatches(
                         all,
                         partition -> transport

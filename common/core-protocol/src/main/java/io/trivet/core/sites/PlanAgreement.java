@@ -1,11 +1,11 @@
 package io.trivet.core.sites;
-import java.util.Optional;
-import java.util.Collection;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -60,8 +60,10 @@ public final class PlanAgreement {
     public static Optional<SitePlan> adopt(SiteOffer own, Collection<SiteOffer> offers) {
         Optional<SitePlan> newer = offers.stream()
                 .map(SiteOffer::plan)
-                .filter(plan -> plan.version() > own.plan().version() && own.proposal().isMetBy(plan))
-                .filter(plan -> remaining(plan, Map.of(own.proposal().self(), own)).equals(plan.sites()))
+                .filter(plan ->
+                        plan.version() > own.plan().version() && own.proposal().isMetBy(plan))
+                .filter(plan ->
+                        remaining(plan, Map.of(own.proposal().self(), own)).equals(plan.sites()))
                 .max(NEWEST_LAST);
         newer.ifPresent(plan -> requireNoStaleCopies(own, plan));
         return newer;
@@ -89,8 +91,10 @@ public final class PlanAgreement {
                                 && prefix.sharedSince(after) != old.sharedSince(before));
                 SitePlan.require(
                         !interrupted,
-"The site " + after.name() + " was unlinked from the others, so their keys in '" + old.start().text() + "' have separate histories. Choose the side whose keys stay. At each site of the"
-+ " other side, run 'trivet sites leave', delete the shared keys, and apply the plan again.");
+                        "The site " + after.name() + " was unlinked from the others, so their keys in '"
+                                + old.start().text()
+                                + "' have separate histories. Choose the side whose keys stay. At each site of the"
+                                + " other side, run 'trivet sites leave', delete the shared keys, and apply the plan again.");
             }
         });
     }

@@ -1,11 +1,11 @@
 package io.trivet.core.sites;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.Map;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The plan that a site follows, and the one that its operator wants. A site stores both, and shows them to others. */
 public record SiteOffer(SitePlan plan, SiteProposal proposal) {

@@ -115,7 +115,8 @@ class PlanAgreementTest {
 
     @Test
     void aSiteFollowsAnotherWithoutReachingTheThird() {
-        Map.of("eu", "1", "us", "2", "ap", "3").forEach((site, cluster) -> propose(site, cluster, "eu", "eu", "us", "ap"));
+        Map.of("eu", "1", "us", "2", "ap", "3")
+                .forEach((site, cluster) -> propose(site, cluster, "eu", "eu", "us", "ap"));
         assertEquals(Optional.empty(), PlanAgreement.adopt(offers.get("us"), List.of(offers.get("eu"))));
         SitePlan plan = agree("eu");
         assertEquals(Optional.of(plan), PlanAgreement.adopt(offers.get("us"), List.of(offers.get("eu"))));

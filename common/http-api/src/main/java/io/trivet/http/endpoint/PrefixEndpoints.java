@@ -66,7 +66,11 @@ public final class PrefixEndpoints {
     }
 
     private static ProblemException incomplete(ProblemException cause) {
-        String reason = switch (cause.type()) { case OVERLOADED -> "the cluster is overloaded"; case NOT_AT_HOME -> "another site is the home of some keys"; default -> "some keys are unavailable"; };
+        String reason = switch (cause.type()) {
+            case OVERLOADED -> "the cluster is overloaded";
+            case NOT_AT_HOME -> "another site is the home of some keys";
+            default -> "some keys are unavailable";
+        };
         return new ProblemException(
                 ProblemType.OUTCOME_UNKNOWN,
                 "The deletion has stopped, because " + reason

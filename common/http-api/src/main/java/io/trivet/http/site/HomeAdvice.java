@@ -1,5 +1,4 @@
 package io.trivet.http.site;
-import java.util.Comparator;
 
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sites.SiteId;
@@ -13,6 +12,7 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +39,8 @@ public final class HomeAdvice {
         return caller.checks().stream()
                 .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
                 .flatMap(check -> offer.plan().prefixOf(check.key()).stream())
-                .filter(prefix -> !prefix.home().map(SiteId::name).equals(self)).min(Comparator.comparing(prefix -> prefix.home().isEmpty()))
+                .filter(prefix -> !prefix.home().map(SiteId::name).equals(self))
+                .min(Comparator.comparing(prefix -> prefix.home().isEmpty()))
                 .map(prefix -> explain(declined, prefix, offer.proposal()))
                 .orElse(declined);
     }

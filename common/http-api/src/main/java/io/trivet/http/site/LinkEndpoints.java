@@ -1,7 +1,7 @@
 package io.trivet.http.site;
-import io.trivet.core.Scheduler;
 
 import io.trivet.auth.UserRole;
+import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.LinkSettings;
@@ -31,10 +31,12 @@ public final class LinkEndpoints {
 
     private static final long MAX_READ_MILLIS = 2_500;
 
-private final Backend backend; private final Scheduler scheduler;
+    private final Backend backend;
+    private final Scheduler scheduler;
     private final SiteRecords records;
 
-    public LinkEndpoints(Backend backend, Scheduler scheduler) { this.scheduler = scheduler;
+    public LinkEndpoints(Backend backend, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.backend = backend;
         this.records = SiteAccess.records(backend);
     }
@@ -56,7 +58,8 @@ private final Backend backend; private final Scheduler scheduler;
                     check(pull, stored.value().plan(), site, request.caller());
                     request.ticket().reserveResponse(LinkSettings.DEFAULTS.pullBytes());
                     long deadline = scheduler.nowMillis() + MAX_READ_MILLIS;
-return new PullSource(records, backend.leaders().feeds(), site, LinkSettings.DEFAULTS).pull(pull, () -> scheduler.nowMillis() > deadline);
+                    return new PullSource(records, backend.leaders().feeds(), site, LinkSettings.DEFAULTS)
+                            .pull(pull, () -> scheduler.nowMillis() > deadline);
                 })
                 .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
                 .recover(SiteAccess::unavailable);

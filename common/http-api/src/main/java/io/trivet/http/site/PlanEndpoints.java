@@ -7,7 +7,6 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
 import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SiteProposal;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -23,9 +22,10 @@ public final class PlanEndpoints {
     /** Every partition stores the plan, and every pull reads it. */
     public static final int MAX_PLAN_BYTES = 16 << 10;
 
-    private static final long LEAVE_MILLIS = 15_000; private static final long POLL_MILLIS = 200;
+    private static final long LEAVE_MILLIS = 15_000;
+    private static final long POLL_MILLIS = 200;
 
-private final Backend backend;
+    private final Backend backend;
     private final Scheduler scheduler;
     private final SiteRecords records;
 
@@ -47,7 +47,8 @@ private final Backend backend;
         PlanParser plan = new PlanParser(request.body());
         String cluster = SiteAccess.local(backend).cluster();
         return change(request, before -> {
-                    String self = request.query().get("site").orElse(before.proposal().self());
+                    String self =
+                            request.query().get("site").orElse(before.proposal().self());
                     if (self.isEmpty()) {
                         throw refusal("Say which site of the plan this cluster is, with --site NAME (site=NAME).");
                     }
@@ -69,7 +70,10 @@ private final Backend backend;
                 return Future.succeededFuture(respond(offer, report));
             }
             if (scheduler.nowMillis() > deadline) {
-                throw new ProblemException(ProblemType.OUTCOME_UNKNOWN, "This site has begun to leave, but some partitions may still share keys." + " Check that a controller is up, and repeat the request.");
+                throw new ProblemException(
+                        ProblemType.OUTCOME_UNKNOWN,
+                        "This site has begun to leave, but some partitions may still share keys."
+                                + " Check that a controller is up, and repeat the request.");
             }
             return scheduler.delay(POLL_MILLIS).compose(elapsed -> awaitEffect(offer, deadline));
         });
@@ -85,7 +89,9 @@ private final Backend backend;
                     requireAccess(request.caller(), before.plan().homes().keySet());
                     return after.equals(before)
                             ? Future.succeededFuture(after)
-                            : check(after, keepKeys).compose(checked -> store(after, stored.unchanged())).map(after);
+                            : check(after, keepKeys)
+                                    .compose(checked -> store(after, stored.unchanged()))
+                                    .map(after);
                 })
                 .recover(SiteAccess::unavailable);
     }

@@ -85,8 +85,9 @@ final class SimLinkTransport implements LinkTransport {
                     source.settings());
             answering
                     .time()
-                    .deliver(() ->
-                            pulls.pull(request, () -> false).onFailure(source::onFailure).onSuccess(respond::accept));
+                    .deliver(() -> pulls.pull(request, () -> false)
+                            .onFailure(source::onFailure)
+                            .onSuccess(respond::accept));
         }
     }
 

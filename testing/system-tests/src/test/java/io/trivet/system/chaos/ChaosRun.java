@@ -1,4 +1,5 @@
 package io.trivet.system.chaos;
+
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.check.BankLedger;
@@ -84,10 +85,10 @@ public final class ChaosRun implements AutoCloseable {
             load.start();
             scheduler.run(time, this::check, () -> hasCheckedEnough(time));
             progress.log("All faults are repaired: %s.", load.summary());
-progress.log("The bank: %s; %d backups.", bank.counts(), backups.checked());
-boolean enough = hasCheckedEnough(time);
-String history = verify();
-assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
+            progress.log("The bank: %s; %d backups.", bank.counts(), backups.checked());
+            boolean enough = hasCheckedEnough(time);
+            String history = verify();
+            assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
             progress.log("PASSED with seed %d: %s.", seed, history);
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());
@@ -104,10 +105,12 @@ assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded du
         backups.check();
     }
 
-private boolean hasCheckedEnough(Duration time) {
-BankLoad.Counts counts = bank.counts();
-return counts.transfers() >= MIN_TRANSFERS * time.toMinutes() && counts.reads() >= MIN_READS * time.toMinutes() && backups.checked() >= MIN_BACKUPS * time.toMinutes();
-}
+    private boolean hasCheckedEnough(Duration time) {
+        BankLoad.Counts counts = bank.counts();
+        return counts.transfers() >= MIN_TRANSFERS * time.toMinutes()
+                && counts.reads() >= MIN_READS * time.toMinutes()
+                && backups.checked() >= MIN_BACKUPS * time.toMinutes();
+    }
 
     /**
      * The cluster must recover under load. Its databases are compared after the clients have stopped. Returns a summary

@@ -1,5 +1,4 @@
 package io.trivet.system.chaos;
-import java.util.function.BooleanSupplier;
 
 import io.trivet.system.cluster.ClusterInspector;
 import io.trivet.system.support.ProgressLog;
@@ -12,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when faults are injected. A run consists of phases, each with a limit of one to three concurrent faults. Some
@@ -21,7 +21,8 @@ final class ChaosScheduler {
     private static final int MAX_CONCURRENT = 3;
     private static final int MAX_GAP_MILLIS = 3_000;
     private static final Duration PHASE = Duration.ofSeconds(15);
-    private static final Duration MAX_EXTENSION = Duration.ofMinutes(3); private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(3);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(240);
 
     private final ChaosFaultGenerator faults;
@@ -57,9 +58,13 @@ final class ChaosScheduler {
                     check.run();
                     injectClusterWide(faults.nextClusterWide());
                 }
-                runPhase(1 + random.nextInt(MAX_CONCURRENT), Math.min(end, System.nanoTime() + PHASE.toNanos()), check); }
- while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) { runPhase(1, System.nanoTime() + PHASE.toNanos(), check); }
- awaitAll(); } finally {
+                runPhase(1 + random.nextInt(MAX_CONCURRENT), Math.min(end, System.nanoTime() + PHASE.toNanos()), check);
+            }
+            while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) {
+                runPhase(1, System.nanoTime() + PHASE.toNanos(), check);
+            }
+            awaitAll();
+        } finally {
             threads.shutdownNow();
         }
     }

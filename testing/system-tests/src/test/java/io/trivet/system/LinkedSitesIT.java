@@ -1,0 +1,199 @@
+package io.trivet.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.api.CausalSession;
+import io.trivet.api.KeyVersions;
+import io.trivet.api.LockOptions;
+import io.trivet.api.NotAtHomeException;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.ReadOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.client.Lease;
+import io.trivet.fixture.TestRun;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.sites.SiteUnderTest;
+import io.trivet.system.sites.SiteWriter;
+import io.trivet.system.support.ProgressLog;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs two real sites over HTTPS through faults and disasters, while clients write at both. */
+class LinkedSitesIT {
+    private static final String KEY = "shared/plum";
+
+    private final ProgressLog progress = new ProgressLog();
+    private final ClientEventLoop loop = new ClientEventLoop();
+    private final List<SiteWriter> writers = new ArrayList<>();
+    private SiteUnderTest eu;
+    private SiteUnderTest us;
+    private String home = "eu";
+
+    @TempDir
+    private Path exchange;
+
+    @AfterEach
+    void stop() throws IOException {
+        try (loop;
+                SiteUnderTest first = eu;
+                SiteUnderTest second = us) {
+            first.cluster().saveDiagnostics(Path.of("target", "sites-logs", "eu"));
+            second.cluster().saveDiagnostics(Path.of("target", "sites-logs", "us"));
+            writers.forEach(SiteWriter::stop);
+        }
+    }
+
+    @Test
+    void losesNoWrite() throws IOException {
+        eu = new SiteUnderTest("eu", exchange);
+        eu.start(loop.vertx());
+        us = new SiteUnderTest("us", exchange);
+        us.start(loop.vertx());
+        us.client().put("private", "only in us").await();
+        link();
+        List.of(eu, us).forEach(SiteWriter::prepare);
+        List.of(eu, us).forEach(site -> writers.add(new SiteWriter(site)));
+
+        cutTheLink();
+        us.run("trivet backup --to backups/").exits(0);
+        assertTrue(us.run("trivet backup inspect backups/ --versions").output().matches("(?s)(?=.*ripe).*sweet.*"));
+        moveTheHome();
+        breakNodes();
+        restoreTheHome();
+
+        writers.forEach(SiteWriter::stop);
+        catchUp(eu, us);
+        catchUp(us, eu);
+        Map<String, String> expected = eu.values("");
+        assertNull(expected.put("private", "only in us"));
+        assertEquals(expected, us.values(""));
+        assertEquals(Set.of("ripe", "sweet"), versions(us));
+        List.of(eu, us).forEach(site -> SiteWriter.assertNothingLost(site, writers));
+        progress.log("Both sites are equal, and nothing is lost: %s.", writers);
+    }
+
+    private void link() {
+        apply(eu.urls(), us.urls(), "up");
+        progress.log("The sites are linked, with the home %s.", home);
+    }
+
+    private void apply(List<String> euUrls, List<String> usUrls, String expectedState) {
+        JsonObject plan = JsonObject.of(
+                "sites", JsonObject.of("eu", euUrls, "us", usUrls),
+                "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
+        List.of(eu, us)
+                .forEach(site -> site.client()
+                        .admin()
+                        .applySitePlan(plan, site.name(), false)
+                        .await());
+        List.of(eu, us).forEach(site -> site.awaitLink(expectedState));
+    }
+
+    private void cutTheLink() {
+        List<String> nowhere = List.of("https://127.0.0.1:1");
+        apply(nowhere, nowhere, "down");
+        CausalSession session = new CausalSession();
+        String euTag = eu.client()
+                .put(KEY, "ripe", new WriteOptions().setSession(session))
+                .await()
+                .etag();
+        String usTag = us.client().put(KEY, "sweet").await().etag();
+        ReadOptions brief = new ReadOptions().setSession(session).setTimeout(Duration.ofSeconds(2));
+        assertThrows(NotDoneException.class, () -> us.client().get(KEY, brief).await());
+        assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(euTag)));
+
+        link();
+        assertEquals(
+                1,
+                us.client()
+                        .get(KEY, new ReadOptions().setSession(session))
+                        .await()
+                        .orElseThrow()
+                        .conflicts().orElseThrow());
+        assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
+        assertDeclined("needs-home", us.client().increment(KEY, 1));
+    }
+
+    private void moveTheHome() {
+        LockOptions options = new LockOptions().setPrefix("home/locks/").setLease(Duration.ofHours(1));
+        Lease lease =
+                eu.client().lock("job", options).acquire(Duration.ofSeconds(30)).await();
+        home = "us";
+        link();
+
+        NotAtHomeException moved = assertThrows(
+                NotAtHomeException.class, () -> eu.client().put("home/a", "1").await());
+        assertEquals(us.urls(), moved.homeUrls());
+        assertTrue(us.client().put("home/a", "1").await().fencingNumber() > lease.fencingNumber());
+        assertDeclined("lock-timeout", us.client().lock("job", options).acquire(Duration.ofMillis(200)));
+    }
+
+    private void breakNodes() {
+        List<NodeUnderTest> nodes =
+                TestRun.LONG ? eu.cluster().nodes() : eu.cluster().controllers();
+        for (NodeUnderTest node : nodes) {
+            List<String> names = List.of(node.name());
+            eu.cluster().pause(names);
+            us.cluster().kill(names);
+            us.cluster().start(names);
+            eu.cluster().unpause(names);
+            progress.log("%s was frozen in eu, and killed in us.", node.name());
+            link();
+        }
+    }
+
+    /** A lost site takes its unsent writes with it. So its writer stops first, and only the other one goes on. */
+    private void restoreTheHome() throws IOException {
+        writers.get(1).stop();
+        long fencingNumber = us.client().put("home/a", "2").await().fencingNumber();
+        catchUp(us, eu);
+        us.close();
+        us = new SiteUnderTest("us", exchange);
+        us.start(loop.vertx());
+        us.run("trivet restore backups/ --skip shared/ --skip home/").exits(0);
+        link();
+
+        assertTrue(us.client().put("home/a", "3").await().fencingNumber() > fencingNumber);
+        assertEquals(
+                "us.3",
+                us.client()
+                        .versions("home/a")
+                        .await()
+                        .orElseThrow()
+                        .versions()
+                        .get(0)
+                        .site());
+    }
+
+    /** A token covers everything that its site had. */
+    private static void catchUp(SiteUnderTest from, SiteUnderTest to) {
+        ReadOptions inSession = new ReadOptions().setSession(new CausalSession());
+        from.client().get(KEY, inSession).await();
+        to.client().get(KEY, inSession).await();
+    }
+
+    private static Set<String> versions(SiteUnderTest site) {
+        return site.client().versions(KEY).await().orElseThrow().versions().stream()
+                .map(KeyVersions.Version::text)
+                .collect(Collectors.toSet());
+    }
+
+    private static void assertDeclined(String type, Future<?> call) {
+        assertEquals(type, assertThrows(NotDoneException.class, call::await).type());
+    }
+}

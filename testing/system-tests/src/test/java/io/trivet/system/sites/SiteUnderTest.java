@@ -1,0 +1,121 @@
+package io.trivet.system.sites;
+
+import io.trivet.api.KeyPage;
+import io.trivet.api.ListOptions;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.trivet.fixture.TestRun;
+import io.trivet.local.TlsMode;
+import io.trivet.system.backup.ShellRun;
+import io.trivet.system.cluster.LocalCliDriver;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.support.TimedWait;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A secured local cluster that plays one site. The sites exchange their tokens and authorities in one directory. */
+public final class SiteUnderTest implements AutoCloseable {
+    private final String name;
+    private final Path exchange;
+    private final LocalTestCluster cluster;
+    private TrivetClient client;
+
+    public SiteUnderTest(String name, Path exchange) throws IOException {
+        this.name = name;
+        this.exchange = exchange;
+        this.cluster = TestRun.LONG ? new LocalTestCluster(2, 3) : new LocalTestCluster(1, 1);
+    }
+
+    public void start(Vertx vertx) throws IOException {
+        JsonObject settings = new JsonObject();
+        JsonObject links = JsonObject.of("SITE_TOKEN_DIR", exchange.toString(), "SITE_CA", exchange + "/ca.crt");
+        // Different numbers of partitions reveal a cursor that is used at the wrong site.
+        links.put("PARTITIONS", name.equals("eu") ? 16 : 24);
+        cluster.controllers().forEach(node -> settings.put(node.name(), links));
+        cluster.workers().forEach(node -> settings.put(node.name(), JsonObject.of("PURGE_AFTER", "1s")));
+        LocalCliDriver.addSettings(cluster.data(), settings);
+        cluster.start(TlsMode.ALL);
+        run("cat $TRIVET_CACERT >>ca.crt; trivet users add other --role site --file %s/users.json >%s"
+                        .formatted(cluster.data(), name))
+                .exits(0);
+        client = TrivetClient.create(
+                vertx,
+                new TrivetClientOptions()
+                        .setAddresses(urls())
+                        .setCaPath(authority())
+                        .setToken(token())
+                        .setTimeout(Duration.ofSeconds(30)));
+    }
+
+    /** Runs a script in which {@code trivet} talks to this site. */
+    public ShellRun run(String script) throws IOException {
+        return new ShellRun(
+                script,
+                exchange,
+                Map.of("TRIVET_URL", urls().get(0), "TRIVET_CACERT", authority(), "TRIVET_TOKEN", token()));
+    }
+
+    private String authority() {
+        return cluster.data().resolve("certs/ca.crt").toString();
+    }
+
+    private String token() throws IOException {
+        return Files.readString(cluster.data().resolve("token")).strip();
+    }
+
+    public List<String> urls() {
+        return cluster.nodes().stream()
+                .map(node -> "https://127.0.0.1:" + node.port())
+                .toList();
+    }
+
+    public void awaitLink(String state) {
+        TimedWait.until("waiting for the link of " + name + " to be " + state, Duration.ofSeconds(90), () -> {
+            JsonObject status = client.admin().sites().await();
+            boolean reached = status.getString("state").equals("active")
+                    && status.getJsonArray("links")
+                            .getJsonObject(0)
+                            .getString("state")
+                            .equals(state);
+            return reached ? Optional.empty() : Optional.of(status.encode());
+        });
+    }
+
+    public Map<String, String> values(String prefix) {
+        Map<String, String> values = new TreeMap<>();
+        ListOptions options = new ListOptions().setValues(true).setLimit(1_000);
+        KeyPage page;
+        do {
+            page = client.list(prefix, options).await();
+            page.entries().forEach(entry -> values.put(entry.key(), entry.text()));
+            page.next().ifPresent(options::setAfter);
+        } while (page.next().isPresent());
+        return values;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public TrivetClient client() {
+        return client;
+    }
+
+    public LocalTestCluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public void close() {
+        Optional.ofNullable(client).ifPresent(TrivetClient::close);
+        cluster.close();
+    }
+}

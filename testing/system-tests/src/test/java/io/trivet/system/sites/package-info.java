@@ -1,0 +1,2 @@
+/** Real linked sites and their clients. */
+package io.trivet.system.sites;
