@@ -1,6 +1,5 @@
 package io.trivet.cli;
 
-import io.trivet.api.NotAtHomeException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TrivetException;
 import java.util.Map;
@@ -57,10 +56,6 @@ final class CliFailure extends RuntimeException {
             default -> NOT_DONE;
         };
         String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";
-        if (failure instanceof NotAtHomeException elsewhere
-                && !elsewhere.homeUrls().isEmpty()) {
-            hint = " Use: --url " + String.join(",", elsewhere.homeUrls());
-        }
         return new CliFailure(code, failure.getMessage() + hint);
     }
 

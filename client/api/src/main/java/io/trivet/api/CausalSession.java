@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public final class CausalSession {
     private static final String NEW = "new";
     private static final int MAX_TOKENS = 16;
-    private static final Pattern TOKEN = Pattern.compile("([\\w.-]{1,100}\\.\\d{1,10}):(\\d{1,18})");
+    private static final Pattern TOKEN = Pattern.compile("([a-z0-9-]{1,32}\\.\\d{1,4}):(\\d{1,18})");
 
     /** The highest round of each site id. Only concurrent calls at different sites leave more than one entry. */
     private final Map<String, Long> rounds = new TreeMap<>();

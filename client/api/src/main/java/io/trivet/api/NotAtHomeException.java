@@ -12,12 +12,12 @@ public final class NotAtHomeException extends NotDoneException {
         super("not-at-home", message, problem);
     }
 
-    /** Returns the name of the site that accepts this call, or an empty text if the node does not know it. */
+    /** Returns the name of the site that accepts this call, or an empty text if the node did not name it. */
     public String home() {
         return problem().get("home") instanceof String home ? home : "";
     }
 
-    /** Returns the URLs by which this site reaches the home. The list is empty if the node does not know them. */
+    /** Returns the URLs by which this site reaches the home. The list is empty if the node did not name them. */
     public List<String> homeUrls() {
         return problem().get("home_urls") instanceof List<?> urls
                 ? urls.stream().map(String::valueOf).toList()

@@ -57,6 +57,10 @@ final class FailedAttempts {
                     ? answer
                     : Problem.local(Problem.UNREACHABLE, "The timeout passed before the request was sent.");
         }
+        if (answer != null && answer.type().equals("site-behind")) {
+            // This reason concerns the whole site, so a list of nodes would only repeat it.
+            return answer;
+        }
         StringJoiner text = new StringJoiner(", ", "No node completed the call within its timeout. Tried ", ".");
         reasons.forEach((node, reason) -> text.add(node.url() + " (" + reason + ")"));
         return answer == null
