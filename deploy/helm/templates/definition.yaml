@@ -50,6 +50,9 @@ spec:
                 - rule: has(oldSelf.restore) || !has(self.restore)
                   fieldPath: .restore
                   message: is only for a new cluster; use "trivet restore" for a running one
+                - rule: has(self.sites) || !has(oldSelf.sites) || size(oldSelf.sites.plan.sites) == 1
+                  fieldPath: .sites
+                  message: cannot be removed while its plan has other sites; to unlink, first set a plan with only this site
               properties:
                 image: {description: Trivet's image. A change restarts one node at a time., type: string, pattern: '^\S+$'}
                 imagePullSecrets:
@@ -230,6 +233,46 @@ spec:
                       pattern: '^s3://[-\w.]+(/[^/]+)*/?$'
                     secret: {{- include "trivet.s3Secret" . | nindent 22 }}
                     podTemplate: {{- include "trivet.podTemplate" "restore" | nindent 22 }}
+                sites:
+                  description: Shares key prefixes with other clusters. The plan takes effect once all its sites have it.
+                  type: object
+                  required: [name, plan]
+                  properties:
+                    name: {description: The name of this cluster in the plan., type: string, pattern: '^[a-z0-9][-a-z0-9]{0,31}$'}
+                    plan:
+                      description: The plan, as for "trivet sites apply".
+                      type: object
+                      required: [sites, prefixes]
+                      properties:
+                        sites:
+                          description: The URLs of each site, by its name. A URL does not end with a slash.
+                          type: object
+                          minProperties: 1
+                          maxProperties: 5
+                          additionalProperties:
+                            type: array
+                            minItems: 1
+                            maxItems: 10
+                            items: {type: string, pattern: '^https?://\S*[^/\s]$'}
+                        prefixes:
+                          description: The shared prefixes.
+                          type: object
+                          maxProperties: 100
+                          additionalProperties:
+                            type: object
+                            properties:
+                              home: {description: "The only site that may write. By default, all sites may.", type: string}
+                    keepKeys:
+                      description: If true, this site shares the keys that it already has in a newly shared prefix.
+                      type: boolean
+                    tokenSecret:
+                      description: A Secret with one key for each other site, which holds the token that this other site has issued.
+                      type: string
+                      minLength: 1
+                    caSecret:
+                      description: A Secret whose "ca.crt" has the authorities of all other sites. The default is Java's trust store.
+                      type: string
+                      minLength: 1
             status:
               type: object
               properties:
@@ -241,7 +284,7 @@ spec:
                 lastBackup: {description: The end of the last successful backup., type: string, format: date-time}
                 summary: {description: "The most important of the conditions' messages.", type: string}
                 conditions:
-                  description: Ready, Progressing and Degraded.
+                  description: Ready, Progressing and Degraded. A cluster with spec.sites also has Linked.
                   type: array
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]

@@ -10,6 +10,7 @@ import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
 import io.trivet.operator.manifest.ClusterManifests;
 import io.trivet.operator.manifest.DesiredCluster;
+import io.trivet.operator.manifest.DesiredSites;
 import io.trivet.operator.plan.ObservedCluster;
 import io.trivet.operator.plan.Step;
 import io.trivet.operator.plan.StepPlanner;
@@ -62,6 +63,9 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         } catch (TrivetException | KubernetesClientException | IllegalStateException refusal) {
             step = Step.waiting("Refused", step.message() + " This has not worked yet: " + describe(refusal));
         }
+        StatusWriter writer = new StatusWriter(resource);
+        Optional<ClusterSites.Linked> linked =
+                sites(cluster, workers, seen, problems).reconcile(open, writer.hadCondition(ClusterSites.Linked.TYPE));
         if (open && !cluster.isPaused()) {
             ClusterManifests manifests = new ClusterManifests(cluster);
             attempt("create the clients' Service", problems, () -> objects.apply(manifests.clientService()));
@@ -71,10 +75,9 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
                     () -> objects.applyIf(cluster.has("/backup"), manifests.backup()));
         }
 
-        StatusWriter writer = new StatusWriter(resource);
         Optional<String> lastBackup =
                 cluster.has("/backup") ? JobFacts.checkBackups(objects, problems) : Optional.empty();
-        ClusterResource.Status status = writer.status(seen, step, open, problems, lastBackup);
+        ClusterResource.Status status = writer.status(seen, step, open, problems, lastBackup, linked);
         writer.reportChanges(objects);
         boolean changed = !status.equals(resource.getStatus());
         resource.setStatus(status);
@@ -97,6 +100,17 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
                 "set up monitoring",
                 problems,
                 () -> objects.applyIf(cluster.spec().at("/monitoring/enabled").asBoolean(), manifests.monitoring()));
+    }
+
+    private static ClusterSites sites(
+            DesiredCluster cluster, WorkerCalls workers, ObservedCluster seen, List<String> problems) {
+        DesiredSites wanted = cluster.sites();
+        return new ClusterSites(
+                cluster,
+                () -> workers.any(seen.pods(), client -> client.admin().sites()),
+                plan -> workers.any(
+                        seen.pods(), client -> client.admin().applySitePlan(plan, wanted.name(), wanted.keepsKeys())),
+                problems);
     }
 
     private static boolean isEmpty(WorkerCalls workers, ObservedCluster seen) {

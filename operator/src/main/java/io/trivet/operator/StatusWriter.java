@@ -45,7 +45,12 @@ final class StatusWriter {
 
     /** @param open false until a restore has ended */
     Status status(
-            ObservedCluster seen, Step step, boolean open, List<String> otherProblems, Optional<String> lastBackup) {
+            ObservedCluster seen,
+            Step step,
+            boolean open,
+            List<String> otherProblems,
+            Optional<String> lastBackup,
+            Optional<ClusterSites.Linked> linked) {
         String working = step == Step.PAUSED ? "Unknown" : step == Step.DONE ? "False" : "True";
         List<String> problems = new ArrayList<>(problemsOf(seen, step));
         problems.addAll(otherProblems);
@@ -53,6 +58,9 @@ final class StatusWriter {
         Condition degraded = problems.isEmpty()
                 ? condition("Degraded", "False", "Healthy", "The operator knows of no problem.")
                 : condition("Degraded", "True", "NeedsAttention", String.join(" ", problems));
+        List<Condition> conditions = new ArrayList<>(List.of(ready(seen, open), progressing, degraded));
+        linked.ifPresent(sites ->
+                conditions.add(condition(ClusterSites.Linked.TYPE, sites.status(), sites.reason(), sites.message())));
         return new Status(
                 resource.getMetadata().getGeneration(),
                 seen.pods().size(),
@@ -63,7 +71,11 @@ final class StatusWriter {
                 seen.report().map(ClusterReport::version).orElse(previous.version()),
                 lastBackup.orElse(previous.lastBackup()),
                 problems.isEmpty() ? step.message() : problems.get(0),
-                List.of(ready(seen, open), progressing, degraded));
+                conditions);
+    }
+
+    boolean hadCondition(String type) {
+        return previous.conditions().stream().anyMatch(old -> old.getType().equals(type));
     }
 
     private Condition ready(ObservedCluster seen, boolean open) {

@@ -63,6 +63,10 @@ public final class ClusterManifests {
             values.putObject("postgresPort")
                     .put("port", spec.at("/postgres/external/port").asInt(5432));
         }
+        ArrayNode sitePorts = values.putArray("sitePorts");
+        cluster.sites()
+                .portsOfOtherSites()
+                .forEach(port -> sitePorts.addObject().put("port", port));
         return objects("network-policy", values);
     }
 
@@ -100,15 +104,29 @@ public final class ClusterManifests {
     }
 
     public Job restore() {
-        JsonNode pod = jobPod("restore", "admin", spec.at("/restore/from").asText());
-        annotate(pod, select("image", "imagePullSecrets", "restore"));
+        List<String> arguments =
+                new ArrayList<>(List.of(spec.at("/restore/from").asText()));
+        ObjectNode input = select("image", "imagePullSecrets", "restore");
+        for (String prefix : cluster.sites().prefixesFromOtherSites()) {
+            // Kubernetes expands $(NAME) in arguments, and turns $$ into $.
+            arguments.add("--skip=" + prefix.replace("$", "$$"));
+            input.withArray("/skip").add(prefix);
+        }
+        JsonNode pod = annotate(jobPod("restore", "admin", arguments.toArray(String[]::new)), input);
         return (Job) objects("restore", values().set("pod", pod)).get(0);
     }
 
     private JsonNode controllerPod() {
         int voters = Math.min(spec.get("replicationFactor").asInt(), 5);
         ObjectNode values = nodeValues("controller").put("mapVoters", firstWorkers(voters, cluster::workerName));
-        return pod(values, List.of("node-pod", "controller-pod"));
+        List<String> files = new ArrayList<>(List.of("node-pod", "controller-pod"));
+        if (cluster.has("/sites/tokenSecret")) {
+            files.add("site-tokens");
+        }
+        if (cluster.has("/sites/caSecret")) {
+            files.add("site-ca");
+        }
+        return pod(values, files);
     }
 
     private JsonNode workerPod() {

@@ -32,6 +32,10 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
         return spec.at("/http/tls").asBoolean();
     }
 
+    public DesiredSites sites() {
+        return new DesiredSites(spec.path("sites"));
+    }
+
     public boolean has(String path) {
         return !spec.at(path).isMissingNode();
     }

@@ -14,4 +14,4 @@ spec:
     # The console's test clients use HTTP between nodes.
     - to: [{podSelector: {matchLabels: <labels.nodes>}}]
       ports: [{port: 8000}, {port: 5701}, {port: 5702}]
-    - ports: [{protocol: UDP, port: 53}, {port: 53}, <postgresPort>]
+    - ports: [{protocol: UDP, port: 53}, {port: 53}, <postgresPort>, <sitePorts>]

@@ -35,6 +35,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClusterManifestsTest {
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
+    private static final String LINKED = """
+            image: a
+            restore: {from: "s3://b/", secret: s3}
+            sites:
+              name: eu
+              tokenSecret: tokens
+              caSecret: authorities
+              keepKeys: false
+              plan:
+                sites: {eu: ["https://eu:1"], us: ["https://us", "https://[::1]:8443", "http://[::1]"]}
+                prefixes: {a$/: {}, eu/: {home: eu}, us/: {home: us}}
+            """;
 
     @Test
     void thePlainManifestsAreThoseOfTheOperator() throws IOException {
@@ -151,7 +163,7 @@ final class ClusterManifestsTest {
                 "CONSOLE_COMMAND",
                 "CONSOLE_FAULT_SERVER",
                 "CONSOLE_FAULT_SERVER_KEY"));
-        Stream.of(workerPod("{image: a}"), workerPod(external), controllerPod(external))
+        Stream.of(workerPod("{image: a}"), workerPod(external), controllerPod(LINKED))
                 .flatMap(pod -> environment(pod).keySet().stream())
                 .forEach(variable -> taken.add(variable.replaceFirst("^TRIVET_", "")));
         taken.remove("LOG_FORMAT");
@@ -170,6 +182,34 @@ final class ClusterManifestsTest {
                                 .sorted()
                                 .toList(),
                         "Update deploy/helm/templates/_schemas.tpl, and generate deploy/k8s/operator.yaml again."));
+    }
+
+    @Test
+    void linkingRestartsOnlyTheControllersAndANewPlanRestartsNothing() {
+        assertEquals(workerPod("{image: a}"), workerPod(LINKED));
+        assertEquals(controllerPod(LINKED), controllerPod(LINKED.replace("us", "asia")));
+        Map<String, String> environment = environment(controllerPod(LINKED));
+        assertEquals("/secrets/site-tokens", environment.get("TRIVET_SITE_TOKEN_DIR"));
+        assertEquals("/secrets/site-ca/ca.crt", environment.get("TRIVET_SITE_CA"));
+    }
+
+    @Test
+    void theNodesMayCallThePortsOfOtherSites() {
+        String policy = KUBERNETES.asJson(new ClusterManifests(demo(LINKED)).networkPolicy());
+        assertTrue(policy.contains("{\"port\":53},{\"port\":80},{\"port\":443},{\"port\":8443}]"), policy);
+    }
+
+    @Test
+    void aRestoreLeavesOutTheKeysThatWouldBlockThePlan() {
+        assertEquals("restore s3://b/ --skip=a$$/ --skip=eu/ --skip=us/", restoreCommand(LINKED));
+        assertEquals("restore s3://b/ --skip=us/", restoreCommand(LINKED.replace("false", "true")));
+        assertEquals("restore s3://b/", restoreCommand(LINKED.replaceFirst(", us: .*", "}")));
+    }
+
+    private static String restoreCommand(String spec) {
+        PodTemplateSpec pod =
+                new ClusterManifests(demo(spec)).restore().getSpec().getTemplate();
+        return String.join(" ", pod.getSpec().getContainers().get(0).getArgs());
     }
 
     @Test
