@@ -197,3 +197,39 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="TrivetBackupTooOld", job="never"}'}
           - {value: 1, labels: '{alertname="TrivetBackupTooOld", job="once"}'}
+
+  - name: a link is down across a failover of the controller, and others lag or recover
+    interval: 1m
+    input_series:
+      - {series: 'trivet_site_link_up{node="c1", site="down"}', values: 0x2 stale}
+      - {series: 'trivet_site_link_up{node="c2", site="down"}', values: _x3 0x10}
+      - {series: 'trivet_site_lag_seconds{site="down"}', values: 60+60x13}
+      - {series: 'trivet_site_link_up{site="slow"}', values: 1x13}
+      - {series: 'trivet_site_lag_seconds{site="slow"}', values: 90x13}
+      - {series: 'trivet_site_link_up{site="flapping"}', values: 1 0 0 1 0 0 1 0 0 1 0 0 1}
+      - {series: 'trivet_site_lag_seconds{site="flapping"}', values: 60+60x13}
+      - {series: 'trivet_site_link_up{site="recovered"}', values: 1x3 0x2 1x6}
+      - {series: 'trivet_site_lag_seconds{site="recovered"}', values: 0x3 60+60x2 0x6}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TrivetSiteLinkDown", site="down"}'}
+      - expr: *firing
+        eval_time: 12m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TrivetSiteLinkDown", site="down"}'}
+          - {value: 1, labels: '{alertname="TrivetSiteLagging", site="slow"}'}
+          - {value: 1, labels: '{alertname="TrivetSiteLagging", site="flapping"}'}
+
+  - name: a plan waits for another site
+    interval: 1m
+    input_series:
+      - {series: 'trivet_site_plan_waiting{job="forgotten"}', values: 1x31}
+      - {series: 'trivet_site_plan_waiting{job="recent"}', values: 0x10 1x20}
+      - {series: 'trivet_site_plan_waiting{job="active"}', values: 0x31}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 31m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TrivetSitePlanWaiting", job="forgotten"}'}

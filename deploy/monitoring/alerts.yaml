@@ -169,3 +169,31 @@ groups:
         annotations:
           summary: No backup has succeeded for 26 hours.
           runbook: docs/how-to/monitor.md#trivetbackuptooold
+
+      # Only the active controller has the metrics of sites. The rules drop its name, so that they survive a failover.
+      - alert: TrivetSiteLinkDown
+        expr: max by (cluster, namespace, job, site) (trivet_site_link_up) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: This site cannot pull from the site {{ $labels.site }}, so its shared keys may be stale.
+          runbook: docs/how-to/monitor.md#trivetsitelinkdown
+
+      # This rule also covers a link that fails again and again, but never for 5 minutes.
+      - alert: TrivetSiteLagging
+        expr: |
+          max by (cluster, namespace, job, site) (trivet_site_lag_seconds) > 60
+          unless max by (cluster, namespace, job, site) (max_over_time(trivet_site_link_up[5m])) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: This site is {{ $value | humanizeDuration }} behind the site {{ $labels.site }}.
+          runbook: docs/how-to/monitor.md#trivetsitelagging
+
+      - alert: TrivetSitePlanWaiting
+        expr: max by (cluster, namespace, job) (trivet_site_plan_waiting) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The plan of the linked sites has not taken effect for 30 minutes.
+          runbook: docs/how-to/monitor.md#trivetsiteplanwaiting

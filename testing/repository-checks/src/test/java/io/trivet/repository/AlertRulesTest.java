@@ -43,12 +43,14 @@ final class AlertRulesTest {
 
     /** Other tests compare the reference page with running nodes. */
     @Test
-    void alertsAndTheRunbookUseOnlyMetricsOfTheReference() throws IOException {
+    void alertsTheRunbookAndTheDashboardUseOnlyMetricsOfTheReference() throws IOException {
         Set<String> unknown = distinct(RULES, METRIC);
         unknown.addAll(distinct(RUNBOOK, METRIC));
+        unknown.addAll(distinct(RULES.resolveSibling("dashboards/trivet.json"), METRIC));
         for (String known : distinct(ROOT.resolve("docs/reference/metrics.md"), METRIC)) {
             unknown.remove(known);
             unknown.remove(known + "_count");
+            unknown.remove(known + "_bucket");
         }
         assertEquals(Set.of(), unknown);
     }

@@ -137,6 +137,8 @@ class MonitoringIT {
                         .replace("$__rate_interval", "1m")
                         .replace("$namespace", ".*")
                         .replace("$job", "trivet"))
+                // This cluster has no linked sites.
+                .filter(query -> !query.contains("trivet_site_"))
                 // This comparison drops NaN, which Grafana shows as a gap.
                 .map(query -> "(" + query + ") >= 0")
                 .toList();
