@@ -245,7 +245,7 @@ spec:
                       required: [sites, prefixes]
                       properties:
                         sites:
-                          description: The URLs of each site, by its name. A URL does not end with a slash.
+                          description: The URLs of each site, by its name.
                           type: object
                           minProperties: 1
                           maxProperties: 5
@@ -253,7 +253,7 @@ spec:
                             type: array
                             minItems: 1
                             maxItems: 10
-                            items: {type: string, pattern: '^https?://\S*[^/\s]$'}
+                            items: {type: string, pattern: '^https?://[^/@?#\s]+/?$'}
                         prefixes:
                           description: The shared prefixes.
                           type: object

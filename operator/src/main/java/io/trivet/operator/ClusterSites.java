@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Applies the plan of {@code spec.sites}, and describes the links. It never makes a site leave.
+ * Applies the plan of {@code spec.sites}, and describes the links. Removing the section changes no plan.
  *
  * @param read returns the cluster's answer to {@code GET /v1/sites}
  * @param apply proposes a plan, and returns the same answer
@@ -49,6 +49,9 @@ record ClusterSites(
         DesiredSites wanted = cluster.sites();
         JsonObject plan = new JsonObject(wanted.plan().toString());
         JsonObject status = read.get();
+        if (wanted.isUnlinked() && "none".equals(status.getString("state"))) {
+            return Linked.not("Unlinked", "This site shares nothing. You can remove spec.sites.");
+        }
         if (plan.equals(status.getJsonObject("proposal")) && wanted.name().equals(status.getString("site"))) {
             return describe(status);
         }

@@ -89,6 +89,14 @@ final class ClusterSitesTest {
     }
 
     @Test
+    void aPlanWithOnlyThisSiteUnlinksItOnce() {
+        String alone = "sites: {name: eu, plan: {prefixes: {}, sites: {eu: ['http://eu']}}}";
+        assertEquals("PlanWaiting", run(alone, ACTIVE).reason());
+        assertEquals("Unlinked", run(alone, NONE).reason());
+        assertEquals(List.of("read", "apply", "read"), calls);
+    }
+
+    @Test
     void warnsOfARemovedSectionUntilTheSiteHasLeft() {
         assertEquals("SpecRemoved", run("", ACTIVE).reason());
         assertTrue(sites("", NONE).reconcile(true, true).isEmpty());

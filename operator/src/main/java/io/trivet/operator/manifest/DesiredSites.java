@@ -22,6 +22,11 @@ public record DesiredSites(JsonNode section) {
         return section.path("keepKeys").asBoolean();
     }
 
+    /** A cluster that has applied such a plan reports that it has none. */
+    public boolean isUnlinked() {
+        return plan().path("sites").size() == 1 && plan().path("prefixes").isEmpty();
+    }
+
     List<Integer> portsOfOtherSites() {
         return plan().path("sites")
                 .propertyStream()
