@@ -41,7 +41,7 @@ final class RestoreCommand extends ClientCommand {
     private Existing existing = Existing.FAIL;
 
     @Option(
-            names = {"--skip", "--skip-prefix"},
+            names = "--skip",
             paramLabel = "PREFIX",
             description = "Leaves out the keys that start with this text. You can repeat this option.")
     private List<String> skip = new ArrayList<>();

@@ -208,7 +208,7 @@ final class SitesCommand extends ClientCommand {
             }
             return done(
                     client.admin().leaveSites().await(),
-                    "The site " + site + " leaves within a few seconds. Remove it from the plan of the other sites.");
+                    "The site " + site + " has left. Remove it from the plan of the other sites.");
         }
     }
 }

@@ -85,6 +85,8 @@ class LinkedSitesIT {
         assertEquals(Set.of("ripe", "sweet"), versions(us));
         List.of(eu, us).forEach(site -> SiteWriter.assertNothingLost(site, writers));
         progress.log("Both sites are equal, and nothing is lost: %s.", writers);
+
+ us.client().admin().leaveSites().await(); assertTrue(us.client().deletePrefix("home/").await() > 0); eu.awaitLink("down"); assertEquals("3", eu.values("home/a").get("home/a"));
     }
 
     private void link() {
@@ -126,7 +128,7 @@ class LinkedSitesIT {
                         .orElseThrow()
                         .conflicts().orElseThrow());
         assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
-        assertDeclined("needs-home", us.client().increment(KEY, 1));
+        assertDeclined("needs-home", us.client().increment(KEY, 1)); assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());
     }
 
     private void moveTheHome() {

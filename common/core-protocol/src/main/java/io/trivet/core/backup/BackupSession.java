@@ -243,6 +243,6 @@ final class BackupSession implements WriteObservers.Observer {
     }
 
     private boolean covers(Bytes key) {
-        return key.startsWith(prefix) && !key.equals(PurgeWatermark.KEY) && !key.startsWith(SitePlan.RESERVED);
+        return key.startsWith(prefix) && !SitePlan.isInternal(key);
     }
 }

@@ -1,4 +1,5 @@
 package io.trivet.http.transaction;
+import io.trivet.http.site.HomeAdvice;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
@@ -38,17 +39,17 @@ public final class TransactionEndpoint implements Endpoint {
     private final Backend.Transactions transactions;
     private final JsonParserThread parser;
     private final TransactionMetrics metrics;
-    private final int maxValueBytes;
+    private final HomeAdvice homes; private final int maxValueBytes;
 
     public TransactionEndpoint(
             KeyValueService service,
             Backend.Transactions transactions,
             JsonParserThread parser,
-            TransactionMetrics metrics) {
+            TransactionMetrics metrics, HomeAdvice homes) {
         this.service = service;
         this.transactions = transactions;
         this.parser = parser;
-        this.metrics = metrics;
+        this.metrics = metrics; this.homes = homes;
         this.maxValueBytes = service.settings().sizes().value();
     }
 
@@ -69,7 +70,7 @@ public final class TransactionEndpoint implements Endpoint {
         Optional<String> idempotencyKey = request.header(ApiHeaders.IDEMPOTENCY_KEY);
         return parser.parse(request.body(), body -> TransactionParser.parse(body, maxValueBytes))
                 .map(parsed -> authorize(parsed, caller, idempotencyKey, deadline))
-                .compose(transaction -> run(transaction, audit, ticket));
+                .compose(transaction -> run(transaction, caller, audit, ticket));
     }
 
     private static long nowMillis() {
@@ -100,7 +101,7 @@ public final class TransactionEndpoint implements Endpoint {
 
     /** Turns errors into responses. A failed future would add a line for the whole request to the audit log. */
     private Future<ApiResponse> run(
-            TransactionRequest transaction, Optional<RequestAudit> requestAudit, RequestMemory.Ticket ticket) {
+            TransactionRequest transaction, Caller caller, Optional<RequestAudit> requestAudit, RequestMemory.Ticket ticket) {
         TransactionAudit audit = new TransactionAudit();
         return Future.succeededFuture()
                 .compose(now -> {
@@ -111,7 +112,7 @@ public final class TransactionEndpoint implements Endpoint {
                     return transactions.run(transaction);
                 })
                 .map(result -> respond(transaction, result, audit))
-                .recover(failure -> {
+                .recover(failure -> homes.advise(failure, caller)).recover(failure -> {
                     audit.fail(failure);
                     return failure instanceof ProblemException problem
                             ? Future.succeededFuture(problem.toResponse())
