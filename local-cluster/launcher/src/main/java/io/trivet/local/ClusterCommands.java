@@ -14,16 +14,24 @@ final class ClusterCommands {
 
     private ClusterCommands() {}
 
+    abstract static class OnClusters extends LocalCommand {
+
+        @Override
+        final boolean appliesToAllSites() {
+            return true;
+        }
+    }
+
     @Command(
             name = "up",
             customSynopsis = "up [-d] [OPTIONS]",
             description = "Starts the cluster, and runs until Ctrl-C. This is the default command.",
             footer = {
-                "%nThe cluster remembers these options. Further settings go into settings.json in its directory, for"
-                        + " example {\"AUDIT_FILE\": \"audit.log\", \"w1\": {\"ZONE\": \"rack1\"}}."
+                "%nThe cluster remembers these options, except --sites. Further settings go into settings.json in its"
+                        + " directory, for example {\"AUDIT_FILE\": \"audit.log\", \"w1\": {\"ZONE\": \"rack1\"}}."
                         + " Variables such as TRIVET_USERS_FILE are ignored."
             })
-    static final class Up extends LocalCommand {
+    static final class Up extends OnClusters {
 
         private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -59,6 +67,13 @@ final class ClusterCommands {
                 description = "all (the same as --secure), cluster (only between nodes) or off (the default).")
         private Optional<String> tls = Optional.empty();
 
+        @Option(
+                names = "--sites",
+                paramLabel = "N",
+                description = "Starts 2 to 5 linked clusters instead, with their own data. Each has one worker by"
+                        + " default. Their ports are 100 apart.")
+        private Optional<Integer> sites = Optional.empty();
+
         ClusterSpec.Overrides overrides() {
             if (secure && tls.isPresent()) {
                 throw UserError.usage("Use either --secure or --tls, not both.");
@@ -70,16 +85,40 @@ final class ClusterCommands {
         @Override
         int run() {
             ClusterSpec.Overrides overrides = overrides();
+            if (site.isPresent() && (sites.isPresent() || !overrides.equals(ClusterSpec.Overrides.NONE))) {
+                throw UserError.usage("'up --site' restarts one site as it was. It takes only -d and --data.");
+            }
+            Optional<SitesStarter> sitesStarter = sites.map(count -> new SitesStarter(context, count, overrides));
             warnOfIgnoredSettings();
             directory.createOrVerify();
-            directory.withLock(() -> startCluster(overrides));
+            directory.withLock(() -> {
+                checkNothingElseRuns();
+                if (sitesStarter.isPresent()) {
+                    sitesStarter.get().start();
+                    new SitesReport(context).printWelcome(background);
+                } else {
+                    new StatusReport(context).printWelcome(startCluster(context, overrides), background);
+                }
+            });
             if (!background) {
-                runInForeground();
+                runInForeground(sites.isPresent() ? context.allSites() : List.of(context));
             }
             return 0;
         }
 
-        private void startCluster(ClusterSpec.Overrides overrides) {
+        private void checkNothingElseRuns() {
+            if (context.isAnySiteRunning()) {
+                throw new UserError("The sites in " + directory.path() + " are already running. Check them with "
+                        + context.hint("status") + " or stop them with " + context.hint("down") + ".");
+            }
+            if (sites.isPresent() && context.isClusterRunning()) {
+                throw new UserError("Cannot start sites while the cluster in " + directory.path()
+                        + " is running. Stop it with " + context.hint("down") + "; its data is kept.");
+            }
+        }
+
+        static ClusterSpec startCluster(CommandContext context, ClusterSpec.Overrides overrides) {
+            ClusterDirectory directory = context.directory();
             boolean isNew = directory.findSpec().isEmpty();
             ClusterSpec spec = directory
                     .findSpec()
@@ -100,36 +139,40 @@ final class ClusterCommands {
             }
             context.checkPortsFree(active.nodes(), PORT_ADVICE);
             LocalPorts.checkFree(spec.faultServerPort(), "the console", PORT_ADVICE, context.cancellation());
+            for (LocalLink link : LocalLink.allOf(directory.path())) {
+                LocalPorts.checkFree(link.proxyPort(), "a link", PORT_ADVICE, context.cancellation());
+            }
             directory.writeSpec(spec);
             LocalCluster cluster = context.cluster(active);
             cluster.security().prepareCertificates(active.nodes());
             cluster.security().prepareToken();
-            terminal.print(
-                    (isNew ? "Starting a new cluster in " : "Starting the cluster in ") + directory.path() + ":");
+            context.terminal()
+                    .print((isNew ? "Starting a new cluster in " : "Starting the cluster in ") + directory.path()
+                            + ":");
             List<String> removedWorkers = context.starter(cluster).startAll();
             ClusterSpec started = spec.markRemoved(removedWorkers);
             directory.writeSpec(started);
-            new StatusReport(context).printWelcome(started, background);
+            return started;
         }
 
-        private void runInForeground() {
+        private void runInForeground(List<CommandContext> clusters) {
             while (!context.cancellation().await(POLL_INTERVAL)) {
-                if (!context.cluster().isAnyRunning()) {
+                if (clusters.stream().noneMatch(each -> each.cluster().isAnyRunning())) {
                     terminal.println("The cluster was stopped by another command.");
-                    context.cluster().faultServer().stop();
+                    clusters.forEach(each -> each.cluster().faultServer().stop());
                     return;
                 }
             }
-            terminal.println(
-                    "\nStopping the cluster. Its data is kept; start it again with " + context.hint("up") + ".");
-            stopAfterOtherCommands();
+            String up = sites.map(count -> "up --sites " + count).orElse("up");
+            terminal.println("\nStopping the cluster. Its data is kept; start it again with " + context.hint(up) + ".");
+            LocalCluster.runInParallel(clusters.stream().map(each -> () -> stopAfterOtherCommands(each)));
         }
 
         /** Waits for the lock. Otherwise a concurrent {@code add} could start a worker that outlives the cluster. */
-        private void stopAfterOtherCommands() {
-            Runnable stopAll = () -> context.cluster().stopAll();
+        private void stopAfterOtherCommands(CommandContext target) {
+            Runnable stopAll = () -> target.cluster().stopAll();
             for (int attempt = 0; attempt < MAX_LOCK_ATTEMPTS; attempt++) {
-                if (directory.tryWithLock(stopAll)) {
+                if (target.directory().tryWithLock(stopAll)) {
                     return;
                 }
                 if (attempt == 0) {
@@ -142,20 +185,31 @@ final class ClusterCommands {
     }
 
     @Command(name = "down", customSynopsis = "down", description = "Stops the cluster, and keeps its data.")
-    static final class Down extends LocalCommand {
+    static final class Down extends OnClusters {
 
         @Override
         int run() {
-            LocalCluster cluster = context.cluster();
-            directory.withLock(() -> {
+            if (context.addressesSites()) {
+                directory.withLock(() -> context.allSites().forEach(this::stop));
+            } else {
+                // These servers are still running if the user has killed all other processes of the sites.
+                context.allSites().forEach(each -> each.cluster().faultServer().stop());
+                stop(context);
+            }
+            return 0;
+        }
+
+        private void stop(CommandContext target) {
+            LocalCluster cluster = target.cluster();
+            ClusterDirectory stopped = target.directory();
+            stopped.withLock(() -> {
                 boolean wasRunning = cluster.isAnyRunning();
                 cluster.stopAll();
                 terminal.println(
                         wasRunning
-                                ? "Stopped the cluster. Its data is kept in " + directory.path() + "."
-                                : "The cluster in " + directory.path() + " is not running.");
+                                ? "Stopped the cluster. Its data is kept in " + stopped.path() + "."
+                                : "The cluster in " + stopped.path() + " is not running.");
             });
-            return 0;
         }
     }
 
@@ -163,11 +217,13 @@ final class ClusterCommands {
             name = "status",
             customSynopsis = "status",
             description = "Lists all processes. Exits with 1 unless all are ready.")
-    static final class Status extends LocalCommand {
+    static final class Status extends OnClusters {
 
         @Override
         int run() {
-            return new StatusReport(context).printStatus();
+            return context.addressesSites()
+                    ? new SitesReport(context).printStatus()
+                    : new StatusReport(context).printStatus();
         }
     }
 }

@@ -151,6 +151,7 @@ public record ClusterDirectory(Path path) {
             }
             try (Stream<Path> files = Files.list(path)) {
                 if (findSpec().isEmpty()
+                        && new LocalSites(this).names().isEmpty()
                         && files.anyMatch(file -> !file.endsWith(LOCK_FILE) && !file.endsWith(SETTINGS_FILE))) {
                     throw new UserError(path
                             + " is not empty and does not contain a cluster. Choose another directory with --data.");

@@ -181,6 +181,9 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     /** The values of {@code --workers}, {@code --controllers}, {@code --port} and {@code --tls}. */
     record Overrides(
             Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port, Optional<TlsMode> tls) {
+        static final Overrides NONE =
+                new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
         /** Returns the spec of a new cluster. */
         ClusterSpec applyTo(ClusterSpec defaults) {
             return new ClusterSpec(

@@ -23,6 +23,31 @@ record CommandContext(
         return new LocalCluster(directory(), spec, nodeCommandLine);
     }
 
+    LocalSites sites() {
+        return new LocalSites(directory());
+    }
+
+    CommandContext atSite(String site) {
+        return new CommandContext(sites().directory(site).path(), program, terminal, cancellation, nodeCommandLine);
+    }
+
+    List<CommandContext> allSites() {
+        return sites().names().stream().map(this::atSite).toList();
+    }
+
+    boolean isClusterRunning() {
+        return directory().findSpec().isPresent() && cluster().isAnyRunning();
+    }
+
+    boolean isAnySiteRunning() {
+        return allSites().stream().anyMatch(CommandContext::isClusterRunning);
+    }
+
+    /** Whether a command applies to the directory's sites instead of its single cluster. */
+    boolean addressesSites() {
+        return !allSites().isEmpty() && (directory().findSpec().isEmpty() || isAnySiteRunning());
+    }
+
     ClusterStarter starter(LocalCluster cluster) {
         return new ClusterStarter(cluster, terminal, cancellation);
     }

@@ -4,6 +4,8 @@ import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,6 +24,13 @@ abstract class LocalCommand {
             description = "The cluster's directory.%nDefault: ${DEFAULT-VALUE}")
     private String data = ClusterDirectory.defaultPath().toString();
 
+    @Option(
+            names = "--site",
+            order = 2,
+            paramLabel = "SITE",
+            description = "Addresses one site of --sites, such as us.")
+    Optional<String> site = Optional.empty();
+
     CommandContext context;
     ClusterDirectory directory;
     Terminal terminal;
@@ -33,8 +42,26 @@ abstract class LocalCommand {
         return Path.of(CliSupport.expandTilde(data));
     }
 
-    final int execute(CommandContext context) {
-        this.context = context;
+    /** Whether the command needs no {@code --site} while sites are running. */
+    boolean appliesToAllSites() {
+        return false;
+    }
+
+    /** Returns the context of the cluster that the command addresses. */
+    CommandContext select(CommandContext given) {
+        if (site.isPresent()) {
+            given.sites().checkExists(List.of(site.get()));
+            return given.atSite(site.get());
+        }
+        if (!appliesToAllSites() && given.addressesSites()) {
+            throw UserError.usage("This command applies to one site. Add --site "
+                    + String.join(" or --site ", given.sites().names()) + ".");
+        }
+        return given;
+    }
+
+    final int execute(CommandContext given) {
+        context = select(given);
         directory = context.directory();
         terminal = context.terminal();
         return run();

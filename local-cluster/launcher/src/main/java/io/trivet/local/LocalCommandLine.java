@@ -57,7 +57,9 @@ final class LocalCommandLine {
                 new ProcessCommands.Pause(),
                 new ProcessCommands.Unpause(),
                 new ProcessCommands.Kill(),
-                new ProcessCommands.Start());
+                new ProcessCommands.Start(),
+                new LinkCommands.Cut(),
+                new LinkCommands.Reconnect());
         addGroup(
                 "Change a running cluster",
                 new AddWorkerCommands.Add(),
@@ -134,7 +136,8 @@ final class LocalCommandLine {
         if (wrong instanceof UnmatchedArgumentException unmatched && command != root) {
             String word = unmatched.getUnmatched().get(0).replaceFirst("=.*", "");
             if (!word.startsWith("-")) {
-                return "'" + command.getCommandName() + "' takes no names.";
+                boolean takesName = command.getCommand() instanceof LinkCommands.OnLinks;
+                return "'" + command.getCommandName() + (takesName ? "' takes only one site." : "' takes no names.");
             }
             Optional<OptionSpec> option = findOption(word);
             if (option.isPresent()) {

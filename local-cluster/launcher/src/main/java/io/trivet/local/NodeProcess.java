@@ -124,7 +124,7 @@ record NodeProcess(
         }
     }
 
-    private static String readError(HttpURLConnection connection) throws IOException {
+    static String readError(HttpURLConnection connection) throws IOException {
         try (InputStream body = connection.getErrorStream()) {
             return body == null
                     ? "no reason given"

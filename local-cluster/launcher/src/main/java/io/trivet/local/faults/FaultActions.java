@@ -2,7 +2,10 @@ package io.trivet.local.faults;
 
 import io.trivet.local.LocalCli;
 import io.trivet.local.LocalCluster;
+import io.trivet.local.LocalLink;
 import io.trivet.local.tools.Cancellation;
+import io.trivet.local.tools.LocalPorts;
+import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -24,9 +27,10 @@ final class FaultActions {
     private final Path dataDirectory;
     private final Deque<JsonObject> history = new ArrayDeque<>();
 
-    /** An allowed command with the name of its process. No allowed command deletes data. */
+    /** An allowed command with the name of its process or site. No allowed command deletes data. */
     record Action(String command, Optional<String> name) {
         private static final Set<String> PROCESS_COMMANDS = Set.of("pause", "unpause", "kill", "start");
+        private static final Set<String> LINK_COMMANDS = Set.of("cut", "reconnect");
         /** Keeps a caller from passing an option as a name. */
         private static final Pattern NAME = Pattern.compile("(?:c|w|pg)[1-9][0-9]?");
 
@@ -35,8 +39,9 @@ final class FaultActions {
             Optional<String> name = Optional.ofNullable(json.getValue("name")).map(Object::toString);
             boolean allowed = name.isEmpty()
                     ? command.equals("add")
-                    : PROCESS_COMMANDS.contains(command)
-                            && NAME.matcher(name.get()).matches();
+                    : LINK_COMMANDS.contains(command)
+                            || PROCESS_COMMANDS.contains(command)
+                                    && NAME.matcher(name.get()).matches();
             return allowed ? Optional.of(new Action(command, name)) : Optional.empty();
         }
     }
@@ -46,6 +51,9 @@ final class FaultActions {
     }
 
     LocalCli.Result run(Action action) {
+        if (Action.LINK_COMMANDS.contains(action.command())) {
+            return setCut(action.name().orElseThrow(), action.command().equals("cut"));
+        }
         List<String> arguments = new ArrayList<>(List.of("--data", dataDirectory.toString(), action.command()));
         action.name().ifPresent(arguments::add);
         record(action, "begun");
@@ -59,6 +67,14 @@ final class FaultActions {
         return result;
     }
 
+    private LocalCli.Result setCut(String site, boolean cut) {
+        return LocalLink.allOf(dataDirectory).stream()
+                .filter(link -> link.other().equals(site))
+                .findFirst()
+                .map(link -> new LocalCli.Result(0, link.setCut(cut)))
+                .orElse(new LocalCli.Result(UserError.EXIT_FAILED, "This cluster has no link to that site."));
+    }
+
     private synchronized void record(Action action, String event) {
         history.addLast(new JsonObject()
                 .put("at", System.currentTimeMillis())
@@ -70,14 +86,19 @@ final class FaultActions {
         }
     }
 
-    /** Returns the state of every process and the recent actions, in the format that the console reads. */
+    /** Returns the state of every process and link, and the recent actions, in the console's format. */
     JsonObject state() {
         JsonArray processes = new JsonArray();
         for (LocalCluster.ProcessState process : LocalCluster.processStates(dataDirectory)) {
             String state = process.paused() ? "paused" : process.running() ? "running" : "ended";
             processes.add(new JsonObject().put("name", process.name()).put("state", state));
         }
-        return new JsonObject().put("parts", processes).put("history", copyHistory());
+        JsonArray links = new JsonArray();
+        for (LocalLink link : LocalLink.allOf(dataDirectory)) {
+            String console = LocalPorts.url(link.targetPorts().get(0));
+            links.add(JsonObject.of("site", link.other(), "cut", link.isCut(), "console", console));
+        }
+        return new JsonObject().put("parts", processes).put("links", links).put("history", copyHistory());
     }
 
     private synchronized JsonArray copyHistory() {

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trivet.local.LocalCli;
+import io.trivet.local.LocalLink;
 import io.trivet.local.faults.FaultActions.Action;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
@@ -69,7 +70,11 @@ public final class FaultServer {
     }
 
     public static void main(String[] arguments) throws IOException {
-        new FaultServer(Settings.read(Path.of(arguments[0]))).start();
+        Settings settings = Settings.read(Path.of(arguments[0]));
+        for (LocalLink link : LocalLink.allOf(settings.data())) {
+            new LinkProxy(link.proxyPort(), link::targetPorts, link::isCut).start();
+        }
+        new FaultServer(settings).start();
     }
 
     HttpServer start() throws IOException {
