@@ -29,12 +29,14 @@ record ConsoleCluster(Path data, int port) implements AutoCloseable {
     private static final long LIMIT_SECONDS = 180;
     private static final int ATTEMPTS = 50;
 
-    static ConsoleCluster start() throws IOException {
+    static ConsoleCluster start(String... options) throws IOException {
         Path data = Files.createTempDirectory("trivet-browser").toRealPath();
         // PostgreSQL may run as another user, which needs to enter this directory.
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
         ConsoleCluster cluster = new ConsoleCluster(data, freePort());
-        cluster.run("up", "-d", "--port", Integer.toString(cluster.port));
+        List<String> arguments = new ArrayList<>(List.of("up", "-d", "--port", Integer.toString(cluster.port)));
+        arguments.addAll(List.of(options));
+        cluster.run(arguments.toArray(String[]::new));
         return cluster;
     }
 

@@ -36,13 +36,19 @@ export function signOut() {
   location.reload();
 }
 
-export async function call(path, options = {}) {
+/** Never asks for a token, so it suits requests that the page repeats in the background. */
+export function send(path, options = {}) {
   const headers = new Headers(options.headers);
   const sentToken = token();
   if (sentToken) {
     headers.set("Authorization", `Bearer ${asHeaderValue(sentToken)}`);
   }
-  const response = await fetch(path, { ...options, headers, cache: "no-store" });
+  return fetch(path, { ...options, headers, cache: "no-store" });
+}
+
+export async function call(path, options = {}) {
+  const sentToken = token();
+  const response = await send(path, options);
   const problem = [401, 403].includes(response.status) ? await response.clone().json().catch(() => ({})) : {};
   // The token of a client is valid, but it cannot open the console.
   const isClient = path.startsWith("/console/") && problem.type === "urn:trivet:problem:role-not-allowed";

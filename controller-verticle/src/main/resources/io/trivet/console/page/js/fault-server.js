@@ -30,6 +30,7 @@ export function createFaultServer(store) {
     try {
       const state = await call("/state");
       store.set("processes", state.parts);
+      store.set("link-proxies", state.links);
       store.set("faults", state.history);
       store.set("fault-server-up", true);
     } catch {

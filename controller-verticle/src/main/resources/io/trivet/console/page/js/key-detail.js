@@ -4,7 +4,8 @@ import { h, setText, show } from "./dom.js";
 import { watchKey } from "./key-changes.js";
 import { replicas } from "./key-replicas.js";
 import { keySource } from "./key-source.js";
-import { load, NO_VALUE, remove, save } from "./key-value.js";
+import { keep, load, NO_VALUE, remove, save } from "./key-value.js";
+import { keyVersions } from "./key-versions.js";
 import { formatTime } from "./format-time.js";
 import { may } from "./user.js";
 
@@ -32,6 +33,7 @@ function openKey(store, key, root, onChange) {
   const value = h("textarea", { id: "value", rows: "4", spellcheck: "false", readonly: isReadOnly });
   const source = keySource(store);
   const statusLine = h("p", { class: "message", role: "status" });
+  const versionRoot = h("div", { class: "conflict", hidden: true });
   const replicaRoot = h("div", { class: "replicas" });
   const changeRoot = h("div");
   const readButton = h("button", {}, "Read");
@@ -44,6 +46,7 @@ function openKey(store, key, root, onChange) {
     actionButton("Delete", () => change("Deleting …", () => remove(path), () => "Deleted."))];
   show(root,
     h("h2", { class: "mono key-name" }, key),
+    versionRoot,
     h("form", { class: "line", onsubmit: (event) => { event.preventDefault(); read(); } },
       h("label", { for: "from" }, "Read"), source.select, readButton),
     h("label", { for: "value", class: "small soft" }, "Value"), value,
@@ -52,6 +55,7 @@ function openKey(store, key, root, onChange) {
     h("h3", {}, "Replicas"), replicaRoot,
     h("h3", {}, "Live changes"), changeRoot);
   const replicaView = replicas(key, replicaRoot, store);
+  const versionView = keyVersions(store, key, versionRoot, isReadOnly ? undefined : keepVersion);
   const changes = watchKey(key, changeRoot, replicaView.refresh);
   setLoaded({ readOnlyReason: "The value has not been read" });
   read();
@@ -95,6 +99,18 @@ function openKey(store, key, root, onChange) {
       ({ version }) => `Saved as version ${version} on a majority of the replicas.`);
   }
 
+  async function keepVersion(version, etag) {
+    let isKept = false;
+    await runWithStatus("Saving …", () => keep(path, version, etag), () => {
+      isKept = true;
+      return "Saved.";
+    });
+    if (isKept) {
+      onChange();
+      await read();
+    }
+  }
+
   /** Allows one change at a time. Otherwise the second half of a double click would fail and hide the first success. */
   async function change(progressText, request, onSuccess) {
     const focused = document.activeElement;
@@ -128,6 +144,7 @@ function openKey(store, key, root, onChange) {
   return () => {
     source.stop();
     replicaView.stop();
+    versionView.stop();
     changes.stop();
   };
 }

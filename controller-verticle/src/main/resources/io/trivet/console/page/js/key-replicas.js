@@ -103,6 +103,6 @@ function text({ value, size }) {
   return value === undefined ? formatSize(size) : value.text ?? `${value.base64} (base64)`;
 }
 
-function pair(name, value) {
+export function pair(name, value) {
   return [h("dt", {}, name), h("dd", { class: "mono" }, String(value))];
 }

@@ -82,6 +82,25 @@ async function ttlQuery(path, before) {
   return remainingMillis === undefined ? "" : `?ttl=${remainingMillis}ms`;
 }
 
+/** Replaces all versions of a conflict with one of them. Keeps that version's bytes, content type and expiry. */
+export async function keep(path, { value, type, expires_at: expiry }, etag) {
+  let ttl = "";
+  if (expiry !== undefined) {
+    const { headers } = await call(path, { method: "HEAD" });
+    const remainingMillis = Date.parse(expiry) - Date.parse(headers.get("Date"));
+    if (remainingMillis < 1) {
+      throw new Error("This version has expired. Nothing was saved.");
+    }
+    ttl = `?ttl=${remainingMillis}ms`;
+  }
+  const headers = { "If-Match": etag, ...(type ? { "Content-Type": type } : {}) };
+  await throwIfFailed(await call(path + ttl, { method: "PUT", body: bytesOf(value), headers }));
+}
+
+export function bytesOf({ text, base64 }) {
+  return text === undefined ? Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)) : new TextEncoder().encode(text);
+}
+
 export async function remove(path) {
   await throwIfFailed(await call(path, { method: "DELETE" }));
   return NO_VALUE;

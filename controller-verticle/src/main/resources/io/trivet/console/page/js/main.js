@@ -8,6 +8,7 @@ import { locks } from "./locks.js";
 import { nodePanel } from "./node-panel.js";
 import { rates } from "./request-rates.js";
 import { ring } from "./ring.js";
+import { sites } from "./sites.js";
 import { status } from "./status.js";
 import { createStore } from "./store.js";
 import { timeline } from "./timeline.js";
@@ -28,6 +29,7 @@ theme(byId("theme"));
 currentUser(store, byId("user"));
 headline(store, byId("headline"), byId("subline"));
 connectionIndicator(store, byId("live"));
+sites(store, faultServer, byId("sites"), byId("site-name"));
 ring(store, byId("ring"));
 nodePanel(store, faultServer, byId("nodes"));
 timeline(store, byId("recent-events"), 7);
@@ -41,7 +43,11 @@ const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
 const list = keyList(store, byId("key-list"), (key) => detail.open(key));
 const lockList = locks(byId("lock-list"), () => !byId("view-locks").hidden);
 const onViewShown = { keys: () => list.refresh(), locks: () => lockList.refresh() };
-views((view) => onViewShown[view]?.());
+views((view) => {
+  // Every view shows the links, so that the user can cut a link while editing a key.
+  byId(`view-${view}`).querySelector(".lead").after(byId("sites"));
+  onViewShown[view]?.();
+});
 
 subscribeToUpdates(store);
 faultServer.start();
