@@ -57,6 +57,12 @@ x-settings: &settings
   # A client's token protects nothing. If you set only that token, the nodes refuse to start instead of being open.
   TRIVET_TOKEN: ${TRIVET_TOKEN:+set}
 
+x-us-settings: &us-settings
+  <<: *settings
+  TRIVET_CLUSTER_NAME: us
+  TRIVET_SEED_NODES: us-seed:5701,us-w1:5701
+  TRIVET_ALLOWED_HOSTS: localhost,us-c1,us-w1
+
 services:
   # Creates the certificates and the password, and exits. No other service mounts the key of the certificate authority.
   init:
@@ -166,6 +172,68 @@ services:
     profiles: [grow]
     volumes: ["pg5:/var/lib/postgresql/data", *secrets, *init-scripts]
 
+  # docker compose --profile sites up
+  # The cluster above becomes the site "eu", and these services are the site "us". Only us-c1 is in both networks.
+  us-c1:
+    <<: *node
+    profiles: [sites]
+    command: [controller]
+    environment:
+      <<: *us-settings
+      TRIVET_NAME: us-c1
+      # This name selects the address that remains when "deploy/demo cut" disconnects the default network.
+      TRIVET_CLUSTER_HOST: us-seed
+      # On port 8000, this node would answer its own requests to the second URL of eu.
+      TRIVET_HTTP_PORT: 8006
+      TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}6
+      TRIVET_MAP_VOTERS: us-w1
+      TRIVET_BOOTSTRAP_WORKERS: 1
+      TRIVET_REPLICAS: 1
+    networks: {default: {}, us: {aliases: [us-seed]}}
+    ports: ["127.0.0.1:${TRIVET_PORTS:-800}6:8006"]
+    depends_on: *after-init
+
+  us-w1:
+    <<: *worker
+    profiles: [sites]
+    environment:
+      <<: *us-settings
+      TRIVET_NAME: us-w1
+      TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}7
+      TRIVET_POSTGRES_HOST: us-pg1
+      TRIVET_POSTGRES_PASSWORD_FILE: *password
+    networks: [us]
+    ports: ["127.0.0.1:${TRIVET_PORTS:-800}7:8000"]
+    depends_on: {us-pg1: {condition: service_healthy}}
+
+  us-pg1:
+    <<: *postgres
+    profiles: [sites]
+    networks: [us]
+    volumes: ["us-pg1:/var/lib/postgresql/data", *secrets, *init-scripts]
+
+  # Applies the plan at both sites, and exits. The second URL of each site is for browsers and clients on your machine.
+  link-sites:
+    <<: *service
+    profiles: [sites]
+    image: trivet
+    pull_policy: never
+    restart: "no"
+    healthcheck: {disable: true}
+    read_only: true
+    entrypoint: [curl, -sS, --noproxy, "*", --fail-with-body, --fail-early, -m, "70", --retry, "6", -w, '\n', -X, PUT]
+    command:
+      - http://c1:8000/v1/sites/plan?site=eu
+      - http://us-c1:8006/v1/sites/plan?site=us
+      - --json
+      - |
+        {"sites": {"eu": ["http://c1:8000", "http://127.0.0.1:${TRIVET_PORTS:-800}0"],
+                   "us": ["http://us-c1:8006", "http://127.0.0.1:${TRIVET_PORTS:-800}6"]},
+         "prefixes": {"shared/": {}, "locks/": {"home": "eu"}}}
+    depends_on:
+      c1: {condition: service_healthy}
+      us-c1: {condition: service_healthy}
+
   # docker compose --profile metrics up
   prometheus:
     <<: *service
@@ -194,6 +262,9 @@ services:
       - ./deploy/monitoring/dashboards:/etc/grafana/dashboards:ro
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
 
+networks:
+  us:
+
 volumes:
   authority:
   certs:
@@ -204,3 +275,4 @@ volumes:
   pg4:
   pg5:
   prometheus:
+  us-pg1:

@@ -114,6 +114,18 @@ demo_rejoin() {
   show_repair w isolated rejoin_service Reconnected
 }
 
+# ---------------------------------------------------------------- linked sites
+
+demo_cut() {
+  change_link cut
+  echo "Write the key shared/plum at two sites. Then run: $0 reconnect"
+}
+
+demo_reconnect() {
+  change_link reconnect
+  echo "Inspect:   $curl '$(url c1 | head -n 1)/v1/kv/shared/plum?versions'"
+}
+
 # ---------------------------------------------------------------- resizing
 
 demo_add() {

@@ -76,6 +76,20 @@ require_isolation_support() {
   :
 }
 
+# change_link cut|reconnect: the site "us" keeps its own network, and so its published ports.
+change_link() {
+  local networks
+  [ -n "$(state us-c1)" ] || fail "There is no second site. Start it: docker compose --profile sites up -d"
+  networks=$(docker inspect -f '{{len .NetworkSettings.Networks}}' "$(container us-c1)")
+  if [ "$1" = cut ]; then
+    [ "$networks" -eq 1 ] || isolate_service us-c1
+    echo "Cut the link between eu and us."
+  else
+    [ "$networks" -gt 1 ] || rejoin_service us-c1
+    echo "Reconnected the link between eu and us."
+  fi
+}
+
 add() {
   compose --profile grow up -d --no-recreate w5
 }

@@ -55,6 +55,10 @@ require_isolation_support() {
   exit 2
 }
 
+change_link() {
+  local_cluster "$1"
+}
+
 add() {
   local_cluster add
 }
