@@ -189,6 +189,7 @@ services:
       TRIVET_MAP_VOTERS: us-w1
       TRIVET_BOOTSTRAP_WORKERS: 1
       TRIVET_REPLICAS: 1
+      TRIVET_PARTITIONS: 16
     networks: {default: {}, us: {aliases: [us-seed]}}
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}6:8006"]
     depends_on: *after-init

@@ -20,6 +20,9 @@ final class SitesStarter {
     /** Leaves room for 99 workers, but not for a second controller. */
     private static final int PORT_STEP = 100;
 
+    /** Every round of a link asks each partition, so few partitions leave a small machine more time. */
+    private static final int PARTITIONS = 16;
+
     private static final ClusterSpec SMALL_SITE = new ClusterSpec(1, 1, ClusterSpec.DEFAULT.port());
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -78,6 +81,10 @@ final class SitesStarter {
         }
         specs.keySet().forEach(ClusterDirectory::createOrVerify);
         specs.forEach(ClusterDirectory::writeSpec);
+        if (existing == 0) {
+            JsonObject settings = JsonObject.of("c1", JsonObject.of("PARTITIONS", PARTITIONS));
+            specs.keySet().forEach(site -> ClusterDirectory.writeAtomically(site.settingsFile(), settings));
+        }
     }
 
     private ClusterSpec specOf(String site) {
