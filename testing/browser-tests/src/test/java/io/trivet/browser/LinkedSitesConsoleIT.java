@@ -38,10 +38,10 @@ final class LinkedSitesConsoleIT {
             new ConsoleScreen(eu).screenshot("sites-conflict");
             new ConsoleScreen(us).screenshot("sites-phone");
 
-            us.click("[data-version=eu] button");
-            assertThat(us.locator("#value")).hasValue("ripe");
+            eu.click("[data-version=eu] button");
             for (Page page : List.of(eu, us)) {
                 assertThat(page.locator(".conflict")).isHidden();
+                assertThat(page.locator("#value")).hasValue("ripe");
                 chromium.close(page);
             }
         }

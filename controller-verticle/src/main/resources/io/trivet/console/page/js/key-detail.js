@@ -55,7 +55,8 @@ function openKey(store, key, root, onChange) {
     h("h3", {}, "Replicas"), replicaRoot,
     h("h3", {}, "Live changes"), changeRoot);
   const replicaView = replicas(key, replicaRoot, store);
-  const versionView = keyVersions(store, key, versionRoot, isReadOnly ? undefined : keepVersion);
+  const versionView = keyVersions(store, key, versionRoot, isReadOnly ? undefined : keepVersion,
+    () => value.value === loaded.text && read());
   const changes = watchKey(key, changeRoot, replicaView.refresh);
   setLoaded({ readOnlyReason: "The value has not been read" });
   read();

@@ -63,7 +63,7 @@ export async function save(path, text, before, condition) {
     headers: { "Content-Type": before.type, ...condition },
   });
   await throwIfFailed(response);
-  return { ...before, etag: response.headers.get("ETag") ?? before.etag, version: response.headers.get("Trivet-Version") };
+  return { ...before, text, etag: response.headers.get("ETag") ?? before.etag, version: response.headers.get("Trivet-Version") };
 }
 
 /** A PUT without a TTL would remove the expiry. The TTL is read again, because a touch does not change the ETag. */

@@ -10,7 +10,7 @@ import { bytesOf } from "./key-value.js";
 const TIMEOUT_MILLIS = 6000;
 
 /** Calls `onKeep` with a version and the ETag of all shown versions. Without `onKeep`, there are no buttons. */
-export function keyVersions(store, key, root, onKeep) {
+export function keyVersions(store, key, root, onKeep, onResolved) {
   const path = `/v1/kv/${encodeURIComponent(key)}`;
   let loading = false;
   let shown;
@@ -32,6 +32,9 @@ export function keyVersions(store, key, root, onKeep) {
   }
 
   function draw({ versions = [], clock, etag }) {
+    if (!root.hidden && versions.length < 2) {
+      onResolved();
+    }
     root.hidden = versions.length < 2;
     show(root, !root.hidden && [
       h("p", { role: "status" }, h("strong", {}, `Conflict: ${versions.length} versions. `),
@@ -44,7 +47,7 @@ export function keyVersions(store, key, root, onKeep) {
   function card(version, isFirst, etag) {
     const site = version.site.replace(/\.\d+$/, "");
     return h("div", { class: "replica", "data-version": site },
-      h("div", { class: "name" }, `Written at ${site}`, isFirst && h("span", { class: "pill" }, "reads return this")),
+      h("div", { class: "name" }, `Written at site ${site}`, isFirst && h("span", { class: "pill" }, "reads return this")),
       h("dl", {},
         pair("Value", version.value.text ?? `binary, ${formatSize(bytesOf(version.value).length)}`),
         pair("Clock", `${version.site}: ${version.count}`), pair("Written", formatTime(version.modified_at)),

@@ -35,7 +35,7 @@ export function sites(store, faultServer, root, badge) {
     const withoutHome = prefixes.find(([, { home }]) => home === undefined)?.[0];
     setText(badge, `site ${site}`);
     patch(root,
-      h("div", {}, h("h2", {}, `Links of the site ${site}`),
+      h("div", {}, h("h2", {}, `Links of site ${site}`),
         links.map((link) => linkRow(isKnown ? link : { site: link.site, state: "unknown" },
           proposal.sites[link.site] ?? [], proxies.find((proxy) => proxy.site === link.site))),
         reason !== undefined && h("p", { class: "small" }, h("span", { class: "pill warn" }, "The plan is waiting"), ` ${reason}`),
@@ -63,10 +63,10 @@ export function sites(store, faultServer, root, badge) {
 function linkRow({ site, state, lag_ms: lag, error }, urls, proxy) {
   const url = proxy?.console ?? consoleUrl(urls);
   return h("div", { class: "site-link", "data-site": site },
-    h("span", { class: "name" }, `From ${site}`),
+    h("span", { class: "name" }, `From site ${site}`),
     h("span", { class: `pill ${KINDS[state] ?? ""}` }, state.replace("-", " ")),
     h("span", { class: "soft small lag" }, lag === undefined ? "This site cannot report its links now." : `${formatLag(lag)} behind`),
-    url !== undefined && h("a", { class: "small", href: `${url}${location.hash}`, target: "_blank" }, `Open the console of ${site}`),
+    url !== undefined && h("a", { class: "small", href: `${url}${location.hash}`, target: "_blank" }, "Open its console"),
     proxy !== undefined && h("button", { type: "button", "data-link": site }, proxy.cut ? "Reconnect" : "Cut the link"),
     error !== undefined && !proxy?.cut && h("p", { class: "soft small" }, error));
 }
