@@ -94,9 +94,10 @@ final class ApiRoutes {
         this.locks = new LockEndpoints(service, watchService, scheduler, shared.lockWaiters);
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
-        this.homes = new HomeAdvice(backend); this.transactions = new TransactionEndpoint(service, backend.transactions(), parser, shared.transactions, homes);
+        this.homes = new HomeAdvice(backend);
+        this.transactions =
+                new TransactionEndpoint(service, backend.transactions(), parser, shared.transactions, homes);
         this.sessions = new CausalSessions(backend, scheduler);
-        
     }
 
     void addAll(byte[] openApi) {

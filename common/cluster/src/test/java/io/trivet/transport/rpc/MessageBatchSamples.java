@@ -102,7 +102,12 @@ public final class MessageBatchSamples extends ProtocolSamples {
         SharedRow row = new SharedRow(VectorClock.NONE.raise(site, 9), VectorClock.NONE, List.of(version));
         return new FeedPage(
                 Map.of(bytes(), row),
-                new FeedCursor(ballot(), ballot(), natural(), optional(this::bytes)),
+                new FeedCursor(
+                        ballot(),
+                        ballot(),
+                        natural(),
+                        optional(this::bytes),
+                        optional(() -> new FeedCursor.Sent(bytes(), ballot()))),
                 random.nextBoolean());
     }
 

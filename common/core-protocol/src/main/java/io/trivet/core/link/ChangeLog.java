@@ -50,9 +50,8 @@ final class ChangeLog implements WriteObservers.Observer {
         return cursor.log().equals(name) && cursor.sequence() >= evicted && cursor.sequence() <= newest;
     }
 
-    /** Returns a cursor at the end of this log. Its scan finds all earlier changes. */
-    FeedCursor startScan(Ballot since) {
-        return new FeedCursor(since, name, newest, Optional.of(Bytes.EMPTY));
+    FeedCursor startScan(FeedCursor cursor) {
+        return cursor.startScan(name, newest);
     }
 
     long newestSequence() {

@@ -4,7 +4,9 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The progress of another site in the changes of one partition.
@@ -12,16 +14,39 @@ import java.util.Optional;
  * @param since the site has all rows with a lower ballot
  * @param log names the {@link ChangeLog} that {@code sequence} belongs to
  * @param scanFrom present while the site still lacks the keys from here on that have changed before the log's position
+ * @param sent the work of an earlier scan that a failover has interrupted
  */
-public record FeedCursor(Ballot since, Ballot log, long sequence, Optional<Bytes> scanFrom) {
-    public static final FeedCursor START = new FeedCursor(Ballot.NONE, Ballot.NONE, 0, Optional.empty());
+public record FeedCursor(Ballot since, Ballot log, long sequence, Optional<Bytes> scanFrom, Optional<Sent> sent) {
+    public static final FeedCursor START =
+            new FeedCursor(Ballot.NONE, Ballot.NONE, 0, Optional.empty(), Optional.empty());
+
+    /** For the keys before {@code end}, the site has all rows below this ballot. */
+    public record Sent(Bytes end, Ballot since) {}
+
+    /** Returns a cursor at this position of a log. Its scan finds all earlier changes. */
+    FeedCursor startScan(Ballot otherLog, long otherSequence) {
+        Optional<Sent> furthest = Stream.concat(scanFrom.map(end -> new Sent(end, log)).stream(), sent.stream())
+                .max(Comparator.comparing(Sent::end));
+        return new FeedCursor(since, otherLog, otherSequence, Optional.of(Bytes.EMPTY), furthest);
+    }
+
+    /** The site has the key's row if its ballot is below the returned one. */
+    Ballot sinceFor(Bytes key) {
+        return sent.filter(part -> key.compareTo(part.end) < 0 && part.since.isAbove(since))
+                .map(Sent::since)
+                .orElse(since);
+    }
+
+    FeedCursor completeBelow(Ballot ballot) {
+        return new FeedCursor(ballot, log, sequence, Optional.empty(), Optional.empty());
+    }
 
     FeedCursor withSequence(long other) {
-        return new FeedCursor(since, log, other, scanFrom);
+        return new FeedCursor(since, log, other, scanFrom, sent);
     }
 
     FeedCursor withScanFrom(Optional<Bytes> other) {
-        return new FeedCursor(since, log, sequence, other);
+        return new FeedCursor(since, log, sequence, other, sent);
     }
 
     void write(ByteWriter out) {
@@ -29,10 +54,18 @@ public record FeedCursor(Ballot since, Ballot log, long sequence, Optional<Bytes
         out.writeBallot(log);
         out.writeVarint(sequence);
         out.writeOptional(scanFrom, ByteWriter::writeBytes);
+        out.writeOptional(sent, (to, part) -> {
+            to.writeBytes(part.end);
+            to.writeBallot(part.since);
+        });
     }
 
     static FeedCursor read(ByteReader in) {
         return new FeedCursor(
-                in.readBallot(), in.readBallot(), in.readVarint(), in.readOptional(ByteReader::readBytes));
+                in.readBallot(),
+                in.readBallot(),
+                in.readVarint(),
+                in.readOptional(ByteReader::readBytes),
+                in.readOptional(from -> new Sent(from.readBytes(), from.readBallot())));
     }
 }

@@ -2,7 +2,9 @@ package io.trivet.core.link;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.sites.SharedRow;
+import io.trivet.core.sites.SiteId;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Chosen rows of one partition. Store the cursor only after all of them are merged.
@@ -15,6 +17,13 @@ public record FeedPage(Map<Bytes, SharedRow> rows, FeedCursor cursor, boolean co
 
     /** The estimated size of a row without its key and its values. */
     private static final int ROW_BYTES = 128;
+
+    /** A new site would otherwise send everything back that it copies. */
+    FeedPage withoutWritesOf(SiteId site) {
+        Map<Bytes, SharedRow> others = new TreeMap<>(rows);
+        others.values().removeIf(row -> row.isUnchangedWriteOf(site));
+        return new FeedPage(others, cursor, complete);
+    }
 
     long estimatedBytes() {
         return rows.entrySet().stream()

@@ -55,7 +55,7 @@ final class FeedReader {
         cursor = request.cursor();
         Future<Void> stored = Future.succeededFuture();
         if (!log.covers(cursor)) {
-            cursor = log.startScan(cursor.since());
+            cursor = log.startScan(cursor);
             // The scan sees only the database.
             stored = leader.cache().storeAllLocally();
         }
@@ -72,8 +72,8 @@ final class FeedReader {
     }
 
     private FeedPage toPage(boolean complete) {
-        Ballot since = complete ? ballot : cursor.since();
-        return new FeedPage(rows, new FeedCursor(since, cursor.log(), cursor.sequence(), cursor.scanFrom()), complete);
+
+        return new FeedPage(rows, complete ? cursor.completeBelow(ballot) : cursor, complete);
     }
 
     /** Examines one page of keys. The reader may have seen only some rows of its last ballot, so it gets them again. */
@@ -88,7 +88,7 @@ final class FeedReader {
                     LinkException.require(response instanceof ReplicaResponse.KeyPage, "the leadership has ended");
                     ReplicaResponse.KeyPage page = (ReplicaResponse.KeyPage) response;
                     List<Bytes> changed = page.keys().stream()
-                            .filter(stored -> !stored.stamp().ballot().isBelow(cursor.since()))
+                            .filter(stored -> !stored.stamp().ballot().isBelow(cursor.sinceFor(stored.key())))
                             .map(ReplicaResponse.RowSummary::key)
                             .filter(key -> sharing.key(key).isPresent())
                             .toList();

@@ -108,7 +108,7 @@ public final class PullSource {
                             failure = Optional.of("partition " + partition + ": "
                                     + page.cause().getMessage());
                         } else if (bytes < settings.pullBytes()) {
-                            pages.put(partition, page.result());
+                            pages.put(partition, page.result().withoutWritesOf(request.target));
                             bytes += page.result().estimatedBytes();
                         }
                         return Future.succeededFuture();

@@ -94,7 +94,8 @@ public final class PlanAgreement {
                         "The site " + after.name() + " was unlinked from the others, so their keys in '"
                                 + old.start().text()
                                 + "' have separate histories. Choose the side whose keys stay. At each site of the"
-                                + " other side, run 'trivet sites leave', delete the shared keys," + " and apply the plan again.");
+                                + " other side, run 'trivet sites leave', delete the shared keys,"
+                                + " and apply the plan again.");
             }
         });
     }

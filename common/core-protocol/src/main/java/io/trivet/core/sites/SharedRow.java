@@ -2,6 +2,7 @@ package io.trivet.core.sites;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,6 +29,11 @@ public record SharedRow(VectorClock clock, VectorClock after, List<Version> vers
                 clock.merge(other.clock),
                 after.merge(other.after),
                 Stream.concat(own, unseen).toList());
+    }
+
+    /** That site has this row or a later one. A row without versions may instead have expired elsewhere. */
+    public boolean isUnchangedWriteOf(SiteId site) {
+        return !versions.isEmpty() && clock.counts().keySet().equals(Set.of(site));
     }
 
     private boolean holds(Version version) {

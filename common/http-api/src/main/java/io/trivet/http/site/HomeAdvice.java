@@ -25,18 +25,24 @@ public final class HomeAdvice {
     }
 
     public Route.Endpoint addTo(Route.Endpoint endpoint) {
-return request -> {
- // The callback must not keep the request's body in memory.
- Caller caller = request.caller();
- return endpoint.serve(request).recover(cause -> advise(cause, caller));
- }; }
+        return request -> {
+            // The callback must not keep the request's body in memory.
+            Caller caller = request.caller();
+            return endpoint.serve(request).recover(cause -> advise(cause, caller));
+        };
+    }
 
- /** Always fails, and leaves other failures unchanged. */
- public <T> Future<T> advise(Throwable cause, Caller caller) {
-  if (!ProblemException.hasType(cause, ProblemType.NOT_AT_HOME)) { return Future.failedFuture(cause); }
-  ProblemException declined = (ProblemException) cause;
-  return records.offer().map(stored -> explain(declined, caller, stored.value())).otherwise(declined).compose(Future::failedFuture);
- }
+    /** Always fails, and leaves other failures unchanged. */
+    public <T> Future<T> advise(Throwable cause, Caller caller) {
+        if (!ProblemException.hasType(cause, ProblemType.NOT_AT_HOME)) {
+            return Future.failedFuture(cause);
+        }
+        ProblemException declined = (ProblemException) cause;
+        return records.offer()
+                .map(stored -> explain(declined, caller, stored.value()))
+                .otherwise(declined)
+                .compose(Future::failedFuture);
+    }
 
     private static ProblemException explain(ProblemException declined, Caller caller, SiteOffer offer) {
         Optional<String> self = Optional.of(offer.proposal().self());

@@ -26,7 +26,7 @@ public final class LinkEndpoints {
     public static final String OFFER_PATH = "/v1/sites/offer";
     public static final String PULL_PATH = "/v1/sites/pull";
 
-    /** Fits a cursor with the longest key for each of 1,024 partitions. */
+    /** Fits a cursor with the longest keys for each of 512 partitions. */
     public static final int MAX_PULL_BYTES = 1_100 << 10;
 
     private static final long MAX_READ_MILLIS = 2_500;

@@ -1,5 +1,4 @@
 package io.trivet.http.transaction;
-import io.trivet.http.site.HomeAdvice;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
@@ -22,6 +21,7 @@ import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.RequestFingerprint;
 import io.trivet.http.service.ResultJson;
+import io.trivet.http.site.HomeAdvice;
 import io.trivet.http.transaction.TransactionParser.ParsedTransaction;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -39,17 +39,20 @@ public final class TransactionEndpoint implements Endpoint {
     private final Backend.Transactions transactions;
     private final JsonParserThread parser;
     private final TransactionMetrics metrics;
-    private final HomeAdvice homes; private final int maxValueBytes;
+    private final HomeAdvice homes;
+    private final int maxValueBytes;
 
     public TransactionEndpoint(
             KeyValueService service,
             Backend.Transactions transactions,
             JsonParserThread parser,
-            TransactionMetrics metrics, HomeAdvice homes) {
+            TransactionMetrics metrics,
+            HomeAdvice homes) {
         this.service = service;
         this.transactions = transactions;
         this.parser = parser;
-        this.metrics = metrics; this.homes = homes;
+        this.metrics = metrics;
+        this.homes = homes;
         this.maxValueBytes = service.settings().sizes().value();
     }
 
@@ -101,7 +104,10 @@ public final class TransactionEndpoint implements Endpoint {
 
     /** Turns errors into responses. A failed future would add a line for the whole request to the audit log. */
     private Future<ApiResponse> run(
-            TransactionRequest transaction, Caller caller, Optional<RequestAudit> requestAudit, RequestMemory.Ticket ticket) {
+            TransactionRequest transaction,
+            Caller caller,
+            Optional<RequestAudit> requestAudit,
+            RequestMemory.Ticket ticket) {
         TransactionAudit audit = new TransactionAudit();
         return Future.succeededFuture()
                 .compose(now -> {
@@ -112,7 +118,8 @@ public final class TransactionEndpoint implements Endpoint {
                     return transactions.run(transaction);
                 })
                 .map(result -> respond(transaction, result, audit))
-                .recover(failure -> homes.advise(failure, caller)).recover(failure -> {
+                .recover(failure -> homes.advise(failure, caller))
+                .recover(failure -> {
                     audit.fail(failure);
                     return failure instanceof ProblemException problem
                             ? Future.succeededFuture(problem.toResponse())

@@ -71,6 +71,12 @@ final class SiteMutants {
                     "L6: a scan skips the cursor's own ballot",
                     in("FeedReader").replace("!stored.stamp().ballot().isBelow(", "stored.stamp().ballot().isAbove(")),
             Mutant.of(
+                    "L6: an interrupted scan counts for all keys",
+                    in("FeedCursor").remove("key.compareTo(part.end) < 0 &&")),
+            Mutant.of(
+                    "L5: a site gets no row back that it has once written",
+                    in("SharedRow").replace("clock.counts().keySet().equals(Set.of(site))", "clock.count(site) > 0")),
+            Mutant.of(
                     "L6: a log hides that it has overflowed",
                     in("ChangeLog").remove("&& cursor.sequence() >= evicted")),
             Mutant.of(
