@@ -224,7 +224,7 @@ services:
     read_only: true
     entrypoint: [curl, -sS, --noproxy, "*", --fail-with-body, --fail-early, -m, "70", --retry, "6", -w, '\n', -X, PUT]
     command:
-      - http://c1:8000/v1/sites/plan?site=eu
+      - http://c1:8000/v1/sites/plan?site=eu&keep_keys=true
       - http://us-c1:8006/v1/sites/plan?site=us
       - --json
       - |

@@ -136,6 +136,9 @@ final class SitesCommand extends ClientCommand {
         int run() {
             JsonObject status = awaitEffect(
                     client.admin().applySitePlan(readPlan(), site, keepKeys).await());
+            if (hasState(status, "none")) {
+                return done(status, "This cluster shares nothing now.");
+            }
             if (hasState(status, "active")) {
                 return done(status, "The plan is in effect at the site " + status.getString("site") + ".");
             }

@@ -105,7 +105,7 @@ public record BackupEntry(
 
     public byte[] encode() {
         byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
-        Buffer out = Buffer.buffer()
+        Buffer out = Buffer.buffer(keyBytes.length + value.length + 256)
                 .appendUnsignedShort(keyBytes.length)
                 .appendBytes(keyBytes)
                 .appendLong(version);

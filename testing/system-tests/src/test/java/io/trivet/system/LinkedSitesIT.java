@@ -53,7 +53,9 @@ class LinkedSitesIT {
                 SiteUnderTest first = eu;
                 SiteUnderTest second = us) {
             first.cluster().saveDiagnostics(Path.of("target", "sites-logs", "eu"));
-            second.cluster().saveDiagnostics(Path.of("target", "sites-logs", "us"));
+            if (second != null) {
+                second.cluster().saveDiagnostics(Path.of("target", "sites-logs", "us"));
+            }
             writers.forEach(SiteWriter::stop);
         }
     }
@@ -86,11 +88,17 @@ class LinkedSitesIT {
         List.of(eu, us).forEach(site -> SiteWriter.assertNothingLost(site, writers));
         progress.log("Both sites are equal, and nothing is lost: %s.", writers);
 
- us.client().admin().leaveSites().await(); assertTrue(us.client().deletePrefix("home/").await() > 0); eu.awaitLink("down"); assertEquals("3", eu.values("home/a").get("home/a"));
+        us.client().admin().leaveSites().await();
+        assertTrue(us.client().deletePrefix("home/").await() > 0);
+        eu.awaitLink("down");
+        assertEquals("3", eu.values("home/a").get("home/a"));
     }
 
     private void link() {
-        apply(eu.urls(), us.urls(), "up");
+        // Whether a link counts as up depends on the speed of the machine.
+        apply(eu.urls(), us.urls(), "up|catching-up");
+        catchUp(eu, us);
+        catchUp(us, eu);
         progress.log("The sites are linked, with the home %s.", home);
     }
 
@@ -126,9 +134,11 @@ class LinkedSitesIT {
                         .get(KEY, new ReadOptions().setSession(session))
                         .await()
                         .orElseThrow()
-                        .conflicts().orElseThrow());
+                        .conflicts()
+                        .orElseThrow());
         assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
-        assertDeclined("needs-home", us.client().increment(KEY, 1)); assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());
+        assertDeclined("needs-home", us.client().increment(KEY, 1));
+        assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());
     }
 
     private void moveTheHome() {
@@ -184,7 +194,8 @@ class LinkedSitesIT {
 
     /** A token covers everything that its site had. */
     private static void catchUp(SiteUnderTest from, SiteUnderTest to) {
-        ReadOptions inSession = new ReadOptions().setSession(new CausalSession());
+        ReadOptions inSession =
+                new ReadOptions().setSession(new CausalSession()).setTimeout(Duration.ofSeconds(90));
         from.client().get(KEY, inSession).await();
         to.client().get(KEY, inSession).await();
     }

@@ -32,7 +32,7 @@ export function keyVersions(store, key, root, onKeep, onResolved) {
   }
 
   function draw({ versions = [], clock, etag }) {
-    if (!root.hidden && versions.length < 2) {
+    if (!root.hidden && !root.inert && versions.length < 2) {
       onResolved();
     }
     root.hidden = versions.length < 2;

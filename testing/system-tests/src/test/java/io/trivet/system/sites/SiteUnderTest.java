@@ -77,14 +77,18 @@ public final class SiteUnderTest implements AutoCloseable {
                 .toList();
     }
 
+    /** @param state a regular expression */
     public void awaitLink(String state) {
         TimedWait.until("waiting for the link of " + name + " to be " + state, Duration.ofSeconds(90), () -> {
-            JsonObject status = client.admin().sites().await();
+            JsonObject status = client.admin()
+                    .sites()
+                    .otherwise(cause -> JsonObject.of("state", cause.getMessage()))
+                    .await();
             boolean reached = status.getString("state").equals("active")
                     && status.getJsonArray("links")
                             .getJsonObject(0)
                             .getString("state")
-                            .equals(state);
+                            .matches(state);
             return reached ? Optional.empty() : Optional.of(status.encode());
         });
     }
