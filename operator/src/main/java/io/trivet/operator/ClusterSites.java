@@ -53,8 +53,11 @@ record ClusterSites(
             return Linked.not("Unlinked", "This site shares nothing. You can remove spec.sites.");
         }
         if (plan.equals(status.getJsonObject("proposal")) && wanted.name().equals(status.getString("site"))) {
- if (wanted.keepsKeys() && !isWaiting(status)) { problems.add("The plan is in effect, so remove spec.sites.keepKeys." + " If this site joins again or is restored, it would bring deleted keys back."); }
- return describe(status);
+            if (wanted.keepsKeys() && !isWaiting(status)) {
+                problems.add("The plan is in effect, so remove spec.sites.keepKeys."
+                        + " If this site joins again or is restored, it would bring deleted keys back.");
+            }
+            return describe(status);
         }
         if (!open || cluster.isPaused()) {
             return Linked.not(

@@ -37,6 +37,10 @@ public final class PlanAgreement {
                     "The URL of the site " + name + " leads to the site " + theirs.self()
                             + ". Correct the URL or the name.");
             SitePlan.require(
+                    theirs.urls().containsKey(wanted.self()),
+                    "The site " + name + " does not list this site. If this site is new, apply the plan there."
+                            + " If it was removed, stop its clients, and run 'trivet sites leave' here.");
+            SitePlan.require(
                     theirs.agreesWith(wanted),
                     "The site " + name + " has other sites or prefixes in its plan. Apply the same plan at each site.");
             clusters.put(name, theirs.cluster());

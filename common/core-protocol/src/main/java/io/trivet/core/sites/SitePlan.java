@@ -80,7 +80,11 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
                 NAME.matcher(name).matches(),
                 "The site name '" + name + "' is not valid. Use up to 32 lower-case letters, digits and hyphens.");
         Optional<SiteId> known = siteOf(cluster);
-        require(known.map(SiteId::name).orElse(name).equals(name), "The site '" + name + "' cannot change its name.");
+        String knownName = known.map(SiteId::name).orElse(name);
+        require(
+                knownName.equals(name),
+                "This cluster is the site '" + knownName + "', and cannot change its name to '" + name
+                        + "'. Check the URL.");
         return known.orElse(new SiteId(name, version + 1));
     }
 

@@ -103,8 +103,8 @@ public final class CausalSessions {
                             ? Future.failedFuture(new ProblemException(
                                     ProblemType.SITE_BEHIND,
                                     "The session cannot go on here, because " + cause.getMessage()
-                                            + ". Nothing was changed. Retry, use the session's previous site,"
-                                            + " or start a new session."))
+                                            + ". Nothing was changed. Retry, or use the session's previous site."
+                                            + " If that site is gone, start a new session."))
                             : SiteAccess.unavailable(cause));
         }
 

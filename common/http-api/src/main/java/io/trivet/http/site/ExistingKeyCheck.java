@@ -61,7 +61,7 @@ final class ExistingKeyCheck {
         Optional<String> home = proposal.homes().get(prefix);
         String found = "This site has keys in the prefix '" + prefix + "'";
         if (home.isPresent() && !home.get().equals(proposal.self())) {
-            throw refusal(found + ", whose home is " + home.get(), "Delete them here, or make this site the home.");
+            throw refusal(found + ", whose home is " + home.get(), "Delete them here. Only the home may bring keys.");
         }
         if (!keepKeys) {
             throw refusal(

@@ -85,8 +85,7 @@ public final class LinkEndpoints {
                 && plan.sites().containsKey(pull.target());
         if (!samePlan) {
             throw new ProblemException(
-                    ProblemType.PLAN_REFUSED,
-                    "The two sites follow different plans. Apply the same plan at each site.");
+                    ProblemType.PLAN_REFUSED, "The two sites follow different plans. Run 'trivet sites' at both.");
         }
         if (caller.user().role() != UserRole.SITE) {
             plan.prefixes().forEach(prefix -> caller.requireList(prefix.start()));
