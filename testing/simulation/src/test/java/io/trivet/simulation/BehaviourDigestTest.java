@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("bf91a43c506a1623", digest("--seeds", "100"));
+        assertEquals("963ab7b25e61efee", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("31f7a80c3f4b6756", digest("--seeds", "30", "--watch"));
+        assertEquals("ec66a7e929b21c02", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("92fff955fd4c23a9", digest("--seeds", "15", "--transactions"));
+        assertEquals("75858fe6a079ca33", digest("--seeds", "15", "--transactions"));
     }
 }

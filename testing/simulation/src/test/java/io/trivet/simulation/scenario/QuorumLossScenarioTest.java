@@ -13,6 +13,7 @@ import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests recovery after A and B are lost for good: C serves alone until D and E have its rows. */
@@ -59,5 +60,19 @@ class QuorumLossScenarioTest {
         cluster.worker(C).switchOver(other);
         cluster.lead(C);
         assertEquals(Optional.of("new"), read(C, "k"));
+    }
+
+    /** Each read waits for the lost quorum, so the leader never becomes idle enough to renew its ballot. */
+    @Test
+    void steadyReadsDoNotKeepASurvivingLeaderInItsOldConfig() {
+        cluster.lead(C);
+        cluster.worker(C).put("k", "old");
+        cluster.run(100);
+        cluster.drop(ScriptedCluster.isolate(A).or(ScriptedCluster.isolate(B)));
+        assertEquals(Optional.empty(), read(C, "k"));
+
+        cluster.change(cluster.config().recoverFrom(WorkerSet.of(C)), C, C, D, E);
+
+        assertTrue(IntStream.range(0, 100).anyMatch(attempt -> read(C, "k").equals(Optional.of("old"))));
     }
 }

@@ -196,14 +196,13 @@ public final class Leader {
         if (phase == Phase.PREPARING) {
             resign("the replicas changed during the election");
         } else if (phase == Phase.PAUSED) {
-            retryLater(() -> reconfigure(config));
+            env().scheduler().schedule(settings().times().resendMillis(), () -> reconfigure(config));
         } else {
-            new BallotRenewal(this).renew(config).onFailure(cause -> retryLater(() -> reconfigure(config)));
+            // The old config may have lost its quorum. Steady reads would then keep every further renewal waiting.
+            new BallotRenewal(this)
+                    .renew(config)
+                    .onFailure(cause -> resign("the replicas changed, and " + cause.getMessage()));
         }
-    }
-
-    private void retryLater(Runnable task) {
-        env().scheduler().schedule(settings().times().resendMillis(), task);
     }
 
     /** Finishes the running tasks, resigns, and redirects waiting operations. No write gets an unknown outcome. */
