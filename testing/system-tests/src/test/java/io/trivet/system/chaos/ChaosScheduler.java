@@ -62,6 +62,9 @@ final class ChaosScheduler {
             }
             while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) {
                 runPhase(1, System.nanoTime() + PHASE.toNanos(), check);
+                // On a slow machine, a backup that began during these faults needs a break to finish.
+                awaitAll();
+                TimedWait.poll(SETTLE_TIMEOUT, Duration.ofSeconds(1), hasCheckedEnough::getAsBoolean, enough -> enough);
             }
             awaitAll();
         } finally {
