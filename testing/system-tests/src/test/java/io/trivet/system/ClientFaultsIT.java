@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
-import io.trivet.fixture.TestRun;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetClusterOptions;
 import io.trivet.local.tools.StallMonitor;
@@ -27,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients of the library increment counters while nodes are killed and paused in turn. */
@@ -34,10 +34,9 @@ final class ClientFaultsIT {
     private static final int CLIENTS = 64;
     private static final List<String> COUNTERS =
             IntStream.range(0, 1_000).mapToObj(number -> "counter/" + number).toList();
-    private static final int MINUTES = Integer.getInteger("minutes", TestRun.LONG ? 10 : 1);
+    private static final int MINUTES = Integer.getInteger("minutes", 10);
 
-    /** On a slow machine, a single restart can cost 50 of 1,000 client-seconds. */
-    private static final int TOLERATED_PER_THOUSAND = TestRun.LONG ? 10 : 150;
+    private static final int TOLERATED_PER_THOUSAND = 10;
 
     private static final Duration TIMEOUT = new TrivetClientOptions().getTimeout();
 
@@ -60,9 +59,10 @@ final class ClientFaultsIT {
     private volatile boolean stopped;
 
     @Test
+    @Tag("long")
     void countersStayExactAndClientsAreServed() throws TimeoutException, IOException {
         TrivetClusterOptions options =
-                new TrivetClusterOptions().setWorkers(4).setControllers(2).setRealistic(TestRun.LONG);
+                new TrivetClusterOptions().setWorkers(4).setControllers(2).setRealistic(true);
         StallMonitor stalls =
                 StallMonitor.ofJvm((from, until) -> longestStallNanos.accumulateAndGet(until - from, Math::max));
         try (stalls;

@@ -43,9 +43,13 @@ class CrashIT {
             }
             fixture.load().start();
             fixture.load().awaitEveryKeyServed();
-            withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
+
             withFault("the PostgreSQL of w3 paused", "pause pg3", this::writeAndReadAll, "unpause pg3");
-            withFault("the only controller killed", "kill c1", () -> {}, "start c1");
+            // In the short form, HealingIT and LinkedSitesIT kill single nodes.
+            if (TestRun.LONG) {
+                withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
+                withFault("the only controller killed", "kill c1", () -> {}, "start c1");
+            }
             killEverything();
             sendMalformedRequests();
             fixture.assertLinearizable();
