@@ -30,4 +30,10 @@ final class SiteSimulationIT {
                         && total.homeWrites > 0,
                 total::toString);
     }
+
+    @Test
+    void aKeyThatIsDeletedAndPurgedBeforeItIsSharedIsNotMissed() {
+        RunResult result = Simulation.run(5_230_139_942L, RunOptions.DEFAULT.withSites());
+        assertEquals(Optional.empty(), result.violation());
+    }
 }

@@ -8,6 +8,7 @@ import io.trivet.core.link.LinkProgress;
 import io.trivet.core.link.PullSource;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SharedRow;
 import io.trivet.core.sites.SiteCodec;
 import io.trivet.core.sites.SitePlan;
@@ -161,6 +162,10 @@ final class SharedRowCheck {
 
     void onPurge(SimSite site, Bytes key, Row tombstone) {
         Held known = held(site, key);
+        if (SharedKey.storedRow(tombstone.state()).isEmpty()) {
+            // The key was deleted before its partition had the plan, so no round owes it to another site.
+            beforeRounds.getOrDefault(site, new TreeMap<>()).values().forEach(clocks -> clocks.remove(key));
+        }
         if (!known.stamp.isAbove(tombstone.stamp())) {
             known.purged = known.purged.merge(known.row.clock());
             known.row = SharedRow.NONE;
