@@ -6,6 +6,7 @@ import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.report.BenchmarkResults;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
+import io.trivet.benchmark.report.ComparisonChart;
 import io.trivet.benchmark.report.JsonResults;
 import io.trivet.benchmark.report.TextResults;
 import io.trivet.benchmark.system.BenchmarkContext;
@@ -176,6 +177,11 @@ final class Benchmark {
             terminal.println("\n" + new TextResults(results).text());
             ResultFile.write(options.json(), new JsonResults(results).json());
             terminal.println("Wrote " + options.json());
+        }
+        if (!results.all().isEmpty()) {
+            Path chart = Path.of(options.json().toString().replaceFirst("\\.json$", "") + ".svg");
+            ResultFile.write(chart, new ComparisonChart(results).svg());
+            terminal.println("Wrote " + chart);
         }
     }
 }

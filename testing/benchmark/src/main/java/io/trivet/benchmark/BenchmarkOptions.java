@@ -106,7 +106,7 @@ final class BenchmarkOptions {
     @Option(
             names = "--json",
             paramLabel = "FILE",
-            description = "The results of all rounds (default: testing/benchmark/target/bench.json).")
+            description = "All rounds, with an SVG chart beside them (default: testing/benchmark/target/bench.json).")
     private Path json = Checkout.ROOT.resolve("testing/benchmark/target/bench.json");
 
     @Mixin

@@ -6,13 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes the file that {@code --json} names. */
+/** Writes a file with results. */
 public final class ResultFile {
     private ResultFile() {}
 
     public static void write(Path file, JsonObject results) {
+        write(file, results.encodePrettily() + "\n");
+    }
+
+    public static void write(Path file, String text) {
         try {
-            Files.writeString(file, results.encodePrettily() + "\n");
+            Files.writeString(file, text);
         } catch (IOException e) {
             throw new UserError("Cannot write " + file + " (" + e + ").");
         }
