@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 final class RepositoryFiles {
     private RepositoryFiles() {}
 
-    /** Skips build output and hidden directories, such as the data of a local cluster. */
+    /** Skips build output, npm packages and hidden directories, such as the data of a local cluster. */
     static List<Path> endingWith(String suffix) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                 String name = ROOT.relativize(directory).getFileName().toString();
-                return name.equals("target") || name.startsWith(".")
+                return name.equals("target") || name.equals("node_modules") || name.startsWith(".")
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;
             }
