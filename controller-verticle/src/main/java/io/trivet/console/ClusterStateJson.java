@@ -57,7 +57,7 @@ final class ClusterStateJson {
                 .put("role", node.role().name().toLowerCase(Locale.ROOT))
                 .put("health", node.health().name().toLowerCase(Locale.ROOT))
                 .put("url", node.node().url())
-                .put("version", node.node().version());
+                .put("version", node.node().release().name());
         if (node.role() == Role.WORKER) {
             json.put("stage", stage(node))
                     .put("database", node.stats().database())

@@ -8,11 +8,13 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.NodeInfo;
 import io.trivet.server.AdminCommandHandler;
@@ -142,7 +144,7 @@ final class ClusterMapManager {
                         maintenance.mapVotersSynced(ballot.epoch());
                     }
                 });
-        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, Release.OWN);
         leadership = Optional.of(attempt);
         return attempt;
     }
@@ -303,7 +305,10 @@ final class ClusterMapManager {
         Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth health) {
             try {
                 refusal = Optional.empty();
-                return Optional.of(order.apply(command, map, health)).filter(next -> next != map);
+                ClusterMap next = command instanceof AdminCommand.FinalizeUpgrade
+                        ? new UpgradePlanner(map, discovery.releases()).finalizeUpgrade()
+                        : order.apply(command, map, health);
+                return next == map ? Optional.empty() : Optional.of(next);
             } catch (AdminCommand.RefusedException refused) {
                 refusal = Optional.of(new CommandResult(Status.REFUSED, 0, refused.getMessage()));
             } catch (AdminCommand.OutdatedException outdated) {

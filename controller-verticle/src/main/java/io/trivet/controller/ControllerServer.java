@@ -5,7 +5,6 @@ import io.trivet.controller.sites.SiteManager;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.AdminCommand;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.scheduler.VertxScheduler;
@@ -89,7 +88,7 @@ final class ControllerServer implements LineageSource {
     private Heartbeat heartbeat(String session) {
         return new Heartbeat(
                 server.describeNode(session, OptionalInt.empty()),
-                membership.maps().newest().map(ClusterMap::clusterId),
+                membership.maps().newest().map(Heartbeat.Cluster::of),
                 Optional.empty(),
                 membership.maps().version(),
                 PartitionReport.NONE,

@@ -15,6 +15,9 @@ final class MapChangeLog {
 
     private MapChangeLog(ClusterMap before, ClusterMap after) {
         after.workers().forEach(worker -> compareWorker(before.worker(worker.number()), worker));
+        if (before.clusterVersion() != after.clusterVersion()) {
+            changes.add("upgrade finalized at cluster version " + after.clusterVersion());
+        }
         if (before.replicationFactor() != after.replicationFactor()) {
             changes.add("replicas per partition set to " + after.replicationFactor());
         }

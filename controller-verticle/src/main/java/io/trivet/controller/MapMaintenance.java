@@ -110,7 +110,7 @@ final class MapMaintenance {
         List<WorkerReport> candidates = discovery.workers().stream()
                 .filter(node -> node.heartbeat()
                         .cluster()
-                        .filter(cluster -> !cluster.equals(map.clusterId()))
+                        .filter(cluster -> !cluster.id().equals(map.clusterId()))
                         .isEmpty())
                 .map(WorkerDiscovery::describe)
                 .toList();

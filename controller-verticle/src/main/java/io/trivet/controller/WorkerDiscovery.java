@@ -1,6 +1,7 @@
 package io.trivet.controller;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.BootstrapSafetyCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
@@ -48,6 +49,14 @@ final class WorkerDiscovery {
                 .toList();
     }
 
+    /** Lists the controllers too. */
+    List<UpgradePlanner.LiveNode> releases() {
+        return nodeList.liveNodes().stream()
+                .map(info -> info.heartbeat().node())
+                .map(node -> new UpgradePlanner.LiveNode(node.name(), node.number(), node.release()))
+                .toList();
+    }
+
     Optional<NodeInfo> activeController() {
         return ActiveControllerElection.find(nodeList);
     }
@@ -68,7 +77,9 @@ final class WorkerDiscovery {
         workers.forEach(node -> byName.put(
                 node.name(),
                 new BootstrapSafetyCheck.DiscoveredWorker(
-                        node.name(), lineage(node).identity(), node.heartbeat().cluster())));
+                        node.name(),
+                        lineage(node).identity(),
+                        node.heartbeat().cluster().map(Heartbeat.Cluster::id))));
         return byName;
     }
 

@@ -3,6 +3,7 @@ package io.trivet.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class ClusterSnapshotTest {
     private static NodeStatus worker(int number, NodeHealth health) {
-        Node node = new Node("w3", OptionalInt.of(number), "", "", "");
+        Node node = new Node("w3", OptionalInt.of(number), "", "", Release.UNKNOWN);
         return new NodeStatus(node, Role.WORKER, health, 0, Stats.UNKNOWN);
     }
 

@@ -7,6 +7,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
@@ -55,7 +56,8 @@ final class ClusterStateJsonTest {
 
     private static JsonObject nodeJson(OptionalInt number, String store) {
         Stats stats = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
-        NodeStatus one = new NodeStatus(new Node("w1", number, "", "", ""), Role.WORKER, NodeHealth.UP, 0, stats);
+        NodeStatus one =
+                new NodeStatus(new Node("w1", number, "", "", Release.UNKNOWN), Role.WORKER, NodeHealth.UP, 0, stats);
         return new ClusterStateJson(new SingleNodeCluster(one)).nodes().getJsonObject(0);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
@@ -41,7 +42,9 @@ final class EventLogTest {
 
     private void worker(String name, OptionalInt number, NodeHealth health, long silence, String store) {
         Stats stats = new Stats(store, 900, 0, 0, 1, 0, 0, 0);
-        nodes.put(name, new NodeStatus(new Node(name, number, "", "", ""), Role.WORKER, health, silence, stats));
+        nodes.put(
+                name,
+                new NodeStatus(new Node(name, number, "", "", Release.UNKNOWN), Role.WORKER, health, silence, stats));
     }
 
     private void observe(RebalanceProgress progress, int... leaders) {

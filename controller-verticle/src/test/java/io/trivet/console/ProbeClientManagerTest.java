@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.membership.MembershipSamples;
 import java.util.List;
@@ -37,7 +38,7 @@ final class ProbeClientManagerTest {
     }
 
     private static NodeStatus node(String name, String url) {
-        NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), url, "", "");
+        NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), url, "", Release.UNKNOWN);
         return new NodeStatus(node, NodeStatus.Role.WORKER, NodeHealth.UP, 0, NodeStatus.Stats.UNKNOWN);
     }
 }

@@ -31,7 +31,7 @@ final class DiscoveryFixture {
                                 node.lanes(),
                                 node.httpUrl(),
                                 node.zone(),
-                                node.version()),
+                                node.release()),
                         heartbeat.cluster(),
                         heartbeat.lineage(),
                         heartbeat.mapVersion(),

@@ -6,7 +6,6 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.InMemoryStorage;
 import io.trivet.core.consensus.replica.LaneReplicas;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
@@ -85,7 +84,7 @@ final class InMemoryMapVoter {
                 .orElseGet(OptionalInt::empty);
         return new Heartbeat(
                 MembershipSamples.node(Role.WORKER, "w" + database, node.session(), number, 1),
-                maps.newest().map(ClusterMap::clusterId),
+                maps.newest().map(Heartbeat.Cluster::of),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 maps.version(),
                 PartitionReport.NONE,

@@ -44,7 +44,7 @@ final class MapMaintenanceTest {
         InMemoryNode node = network.addNode(name + "-" + database + "-" + incarnation, 0);
         node.startHeartbeats(() -> new Heartbeat(
                 MembershipSamples.node(Role.WORKER, name, node.session(), OptionalInt.of(number), 1),
-                Optional.of(MembershipSamples.CLUSTER),
+                Optional.of(new Heartbeat.Cluster(MembershipSamples.CLUSTER, 1)),
                 Optional.of(MembershipSamples.lineage(database, incarnation, 10)),
                 1,
                 PartitionReport.NONE,

@@ -123,6 +123,10 @@ final class WorkerServer implements LineageSource {
     }
 
     private void onOpenFailed(Throwable cause) {
+        if (cause instanceof StoreException failure && failure.kind() == StoreException.Kind.OTHER_RELEASE) {
+            membership.exitAsMisfit(failure.getMessage());
+            return;
+        }
         if (cause instanceof StoreException failure && FATAL.contains(failure.kind())) {
             exit.storeFailed(failure);
             return;
@@ -282,7 +286,7 @@ final class WorkerServer implements LineageSource {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
         return new Heartbeat(
                 gateway.describeNode(session, known),
-                membership.maps().newest().map(ClusterMap::clusterId),
+                membership.maps().newest().map(Heartbeat.Cluster::of),
                 Optional.of(state.commitCounter().lineage()),
                 membership.maps().version(),
                 state.leadershipReport(),

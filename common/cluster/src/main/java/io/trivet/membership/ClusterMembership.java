@@ -1,7 +1,7 @@
 package io.trivet.membership;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.transport.message.EventBusAddresses;
@@ -26,7 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +46,8 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private static final long SILENT_AFTER_MILLIS = 2_000;
     private static final long MAP_TIMEOUT_MILLIS = 2_000;
     private static final long PING_TIMEOUT_MILLIS = 2_000;
+    private static final long MISFIT_JOIN_MILLIS = 15_000;
+    private static final long MISFIT_SEND_MILLIS = 500;
 
     private final Vertx vertx;
     private final String name;
@@ -60,11 +62,13 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private final RelayTransport relays;
     private final HeartbeatPublisher publisher;
     private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final HeartbeatFilter filter = new HeartbeatFilter(Release.OWN, maps::newest, this::exitAsMisfit);
     private final List<BiConsumer<NodeInfo, Heartbeat>> heartbeatListeners = new ArrayList<>();
     private volatile LocalLanes localLanes = LocalLanes.NONE;
     private Optional<RpcEndpoint> mainEndpoint = Optional.empty();
     private volatile boolean leaving;
-    private boolean foreignNodeLogged;
+    private Optional<Future<Void>> observing = Optional.empty();
+    private boolean misfit;
 
     public ClusterMembership(
             Vertx vertx, Scheduler scheduler, String name, ClusterSettings cluster, ProcessExit processExit) {
@@ -156,7 +160,22 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         connection.subscribe(EventBusAddresses.MAPS, main, maps::receivePublished);
         connection.listen(EventBusAddresses.HEARTBEAT_ENDPOINT, main, this::receiveHeartbeat);
         connection.listen(EventBusAddresses.RELAY_ENDPOINT, main, relays::receive);
-        return connection.start(vertx);
+        observing = Optional.of(connection.start(vertx));
+        return observing.get();
+    }
+
+    /** Exits because this release does not fit the cluster. The other nodes first get its header, so they log it too. */
+    public void exitAsMisfit(String reason) {
+        if (!misfit) {
+            misfit = true;
+            Buffer header = HeartbeatCodec.encode(new Heartbeat.Header(name, Release.OWN, Optional.empty()));
+            observing
+                    .orElseGet(this::observe)
+                    .timeout(MISFIT_JOIN_MILLIS, TimeUnit.MILLISECONDS)
+                    .onSuccess(joined -> connection.publish(EventBusAddresses.HEARTBEATS, header))
+                    .compose(sent -> scheduler.delay(MISFIT_SEND_MILLIS))
+                    .onComplete(any -> processExit.exit(ProcessExit.NEEDS_OPERATOR, reason));
+        }
     }
 
     /** Publishes an extra heartbeat, if this node has joined. */
@@ -171,17 +190,16 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
 
     private void receiveHeartbeat(Buffer body) {
         try {
-            receiveHeartbeat(HeartbeatCodec.decode(body));
+            if (!misfit && filter.admits(HeartbeatCodec.decodeHeader(body))) {
+                receiveHeartbeat(HeartbeatCodec.decode(body));
+            }
         } catch (IllegalArgumentException malformed) {
             LOG.debug("Dropped a malformed heartbeat: {}", malformed.getMessage());
         }
     }
 
     private void receiveHeartbeat(Heartbeat heartbeat) {
-        if (isFromOtherCluster(heartbeat)) {
-            logForeignNode(heartbeat);
-            return;
-        }
+
         nodeList.onHeartbeat(heartbeat);
         nodeList.snapshot().bySession(heartbeat.node().session()).ifPresent(node -> {
             if (relays.wasRecentlyRelayed(node.address(EventBusAddresses.RELAY_ENDPOINT))) {
@@ -194,22 +212,6 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
                             .orElseThrow()
                             .send(node.address(EventBusAddresses.MAIN_ENDPOINT), request, MAP_TIMEOUT_MILLIS));
         });
-    }
-
-    private boolean isFromOtherCluster(Heartbeat heartbeat) {
-        Optional<UUID> clusterId = maps.newest().map(ClusterMap::clusterId);
-        return clusterId.isPresent() && heartbeat.cluster().isPresent() && !clusterId.equals(heartbeat.cluster());
-    }
-
-    private void logForeignNode(Heartbeat heartbeat) {
-        if (!foreignNodeLogged) {
-            foreignNodeLogged = true;
-            LOG.warn(
-                    "Ignoring {}: it belongs to another cluster ({}). Give it another CLUSTER_NAME or an empty"
-                            + " database.",
-                    heartbeat.node().name(),
-                    heartbeat.cluster().orElseThrow());
-        }
     }
 
     /** Resolves the routes to the new node now, so that the first request does not wait for the lookup. */

@@ -4,8 +4,6 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.RoundTrips;
 import io.trivet.transport.cluster.SessionId;
 import io.trivet.transport.message.Heartbeat;
-import io.trivet.transport.message.HeartbeatCodec;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,15 +15,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the nodes of the cluster from their heartbeats, which reveal a failure seconds before Hazelcast does. One
  * event loop updates the list, and any thread may read it.
  */
 public final class NodeList {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeList.class);
 
     /** Bounds the memory of the list. Further nodes are ignored. */
     private static final int MAX_NODES = 1_000;
@@ -102,15 +97,6 @@ public final class NodeList {
 
     void setRoundTrips(RoundTrips measured) {
         roundTrips = measured;
-    }
-
-    /** Decodes and records a heartbeat. Malformed input and unknown formats are dropped. */
-    public void receive(Buffer body) {
-        try {
-            onHeartbeat(HeartbeatCodec.decode(body));
-        } catch (IllegalArgumentException malformed) {
-            LOG.debug("Dropped a malformed heartbeat: {}", malformed.getMessage());
-        }
     }
 
     /** Every node hears every other node, so an ordinary heartbeat must not make this node sort all of them. */

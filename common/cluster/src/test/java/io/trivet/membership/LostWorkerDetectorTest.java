@@ -41,7 +41,7 @@ final class LostWorkerDetectorTest {
             InMemoryNode at, int database, OptionalInt number, Status status, Map<Integer, Integer> synced) {
         return new Heartbeat(
                 MembershipSamples.node(Heartbeat.Role.WORKER, at.session(), at.session(), number, 1),
-                Optional.of(MembershipSamples.CLUSTER),
+                Optional.of(new Heartbeat.Cluster(MembershipSamples.CLUSTER, 1)),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 1,
                 new PartitionReport(Map.of(), synced, 0, 0),

@@ -12,6 +12,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
@@ -58,13 +59,13 @@ public final class MembershipSamples {
     }
 
     public static Heartbeat.Node node(Role role, String name, String session, OptionalInt number, int lanes) {
-        return new Heartbeat.Node(role, name, session, number, lanes, "http://" + name, "z", "1");
+        return new Heartbeat.Node(role, name, session, number, lanes, "http://" + name, "z", Release.OWN);
     }
 
     /** The heartbeat of the controller c1, which is apart from the workers' zone. */
     public static Heartbeat controllerInOtherZone(InMemoryNode sender) {
-        Heartbeat.Node node =
-                new Heartbeat.Node(Role.CONTROLLER, "c1", sender.session(), OptionalInt.empty(), 0, "", "other", "1");
+        Heartbeat.Node node = new Heartbeat.Node(
+                Role.CONTROLLER, "c1", sender.session(), OptionalInt.empty(), 0, "", "other", Release.OWN);
         return new Heartbeat(node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
     }
 
@@ -73,7 +74,7 @@ public final class MembershipSamples {
             InMemoryNode sender, int number, int lanes, long mapVersion, Map<Integer, Ballot> leads) {
         return new Heartbeat(
                 node(Role.WORKER, "w" + number, sender.session(), OptionalInt.of(number), lanes),
-                mapVersion > 0 ? Optional.of(CLUSTER) : Optional.empty(),
+                mapVersion > 0 ? Optional.of(new Heartbeat.Cluster(CLUSTER, 1)) : Optional.empty(),
                 Optional.of(lineage(number, 1, 0)),
                 mapVersion,
                 new PartitionReport(leads, Map.of(), 0, 0),
@@ -86,7 +87,7 @@ public final class MembershipSamples {
     public static Heartbeat newWorker(InMemoryNode sender, int number, Optional<UUID> cluster) {
         return new Heartbeat(
                 node(Role.WORKER, "w" + number, sender.session(), OptionalInt.empty(), 1),
-                cluster,
+                cluster.map(id -> new Heartbeat.Cluster(id, 1)),
                 Optional.of(lineage(number, 1, 0)),
                 cluster.isPresent() ? 1 : 0,
                 PartitionReport.NONE,

@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.StoreReport;
-import io.trivet.transport.message.HeartbeatCodec;
-import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +41,7 @@ final class NodeListTest implements NodeList.Listener {
     }
 
     private static Heartbeat worker(String name, String session, int number, Optional<DatabaseLineage> lineage) {
-        Node node = new Node(Role.WORKER, name, session, OptionalInt.of(number), 2, "http://w", "zone", "1");
+        Node node = new Node(Role.WORKER, name, session, OptionalInt.of(number), 2, "http://w", "zone", Release.OWN);
         return new Heartbeat(node, Optional.empty(), lineage, 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
     }
 
@@ -51,7 +50,7 @@ final class NodeListTest implements NodeList.Listener {
     }
 
     private static Heartbeat controller(String name, String session) {
-        Node node = new Node(Role.CONTROLLER, name, session, OptionalInt.empty(), 0, "http://c", "zone", "1");
+        Node node = new Node(Role.CONTROLLER, name, session, OptionalInt.empty(), 0, "http://c", "zone", Release.OWN);
         return new Heartbeat(node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, 0);
     }
 
@@ -201,13 +200,6 @@ final class NodeListTest implements NodeList.Listener {
         assertEquals(2, nodeList.snapshot().nodes().size());
         assertEquals(A1, nodeList.snapshot().byName("w3").orElseThrow().session());
         assertEquals(Optional.empty(), nodeList.snapshot().byName("w5"));
-    }
-
-    @Test
-    void dropsMalformedHeartbeats() {
-        nodeList.receive(Buffer.buffer("garbage"));
-        nodeList.receive(HeartbeatCodec.encode(worker("w3", A1, 3)));
-        assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
     @Test

@@ -239,6 +239,7 @@ final class ApiRoutes {
         admin(DELETE, "/v1/workers/{id}", NO_BODY, commands::remove, "timeout", "map_version");
         admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance, "timeout");
         admin(POST, "/rebalance", NO_BODY, commands::rebalance, "timeout");
+        admin(POST, "/v1/upgrade/finalize", NO_BODY, commands::finalizeUpgrade, "timeout");
         admin(POST, "/v1/leave", NO_BODY, commands::leave, "timeout");
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()), "timeout");
     }

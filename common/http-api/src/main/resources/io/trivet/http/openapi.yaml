@@ -1174,6 +1174,22 @@ paths:
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+  /v1/upgrade/finalize:
+    post:
+      tags: [admin]
+      operationId: finalizeUpgrade
+      summary: Finalize an upgrade
+      description: >-
+        Raises the cluster version to the highest that the nodes support. You cannot return to the previous release
+        afterwards. All workers must be up, and all nodes must run the new release. Without an upgrade, nothing changes.
+      parameters:
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '202': { $ref: '#/components/responses/Accepted' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /rebalance:
     post:
       tags: [json]
@@ -2508,7 +2524,9 @@ components:
         heartbeat_age_ms: { type: integer, description: The age of the last heartbeat; absent if none has arrived }
         url: { type: string }
         zone: { type: string }
-        version: { type: string, description: The software version }
+        version: { type: string, description: The release of Trivet; empty if no heartbeat has arrived }
+        lowest_cluster_version: { type: integer, description: The lowest cluster version that the release supports }
+        highest_cluster_version: { type: integer, description: The highest cluster version that the release supports }
         map_version: { type: integer, description: The newest cluster map that the node has seen }
         number:
           type: integer
@@ -2558,6 +2576,14 @@ components:
         workers: { $ref: '#/components/schemas/Counts' }
         answered_by: { type: string }
         active_controller: { type: string, description: The controller that currently manages the cluster map }
+        cluster_version: { type: integer, description: Selects the formats that the nodes write }
+        upgrade:
+          type: object
+          description: Present while a node supports a higher cluster version
+          required: [to_cluster_version]
+          properties:
+            to_cluster_version: { type: integer }
+            obstacle: { type: string, description: Why you cannot finalize the upgrade yet; absent once you can }
         last_recovery_map_version:
           type: integer
           description: The cluster map created by the last `/v1/recover`; absent if there was none

@@ -86,6 +86,12 @@ class AdminEndpointsTest {
     }
 
     @Test
+    void finalizesAnUpgrade() {
+        SERVER.post("/v1/upgrade/finalize").is(202);
+        assertExecuted(new AdminCommand.FinalizeUpgrade());
+    }
+
+    @Test
     void rebalancesAtBothPaths() {
         SERVER.post("/v1/rebalance").is(202);
         SERVER.post("/rebalance").is(202);

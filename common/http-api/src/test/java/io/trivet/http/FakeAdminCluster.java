@@ -8,6 +8,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
@@ -70,19 +71,19 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
 
     private static NodeStatus worker(int number, boolean isDown) {
         Node node = new Node(
-                "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", "test");
+                "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", Release.OWN);
         NodeHealth health = isDown ? NodeHealth.DOWN : NodeHealth.UP;
         Stats stats = new Stats(isDown ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
         return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, stats);
     }
 
     private static NodeStatus duplicateName() {
-        Node node = new Node("w4", OptionalInt.of(4), "http://127.0.0.1:8005", "z", "test");
+        Node node = new Node("w4", OptionalInt.of(4), "http://127.0.0.1:8005", "z", Release.OWN);
         return new NodeStatus(node, Role.WORKER, NodeHealth.DOWN, 9_000, Stats.UNKNOWN);
     }
 
     static NodeStatus controller() {
-        Node node = new Node("c1", OptionalInt.empty(), "http://127.0.0.1:8000", "z", "test");
+        Node node = new Node("c1", OptionalInt.empty(), "http://127.0.0.1:8000", "z", Release.OWN);
         return new NodeStatus(node, Role.CONTROLLER, NodeHealth.UP, 0, Stats.UNKNOWN);
     }
 

@@ -50,7 +50,7 @@ class ReadConsistencyTest {
         NodeStatus serving = SERVER.cluster.self;
         NodeStatus.Node node = serving.node();
         SERVER.cluster.self = new NodeStatus(
-                new NodeStatus.Node(node.name(), OptionalInt.empty(), node.url(), node.zone(), node.version()),
+                new NodeStatus.Node(node.name(), OptionalInt.empty(), node.url(), node.zone(), node.release()),
                 serving.role(),
                 serving.health(),
                 0,

@@ -6,6 +6,7 @@ import static io.trivet.doctor.CheckResult.count;
 import static io.trivet.doctor.CheckResult.list;
 
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
 import io.trivet.doctor.CheckResult.Finding;
 import io.trivet.http.backend.NodeStatus;
 import java.util.ArrayList;
@@ -128,9 +129,9 @@ record NodeChecks(Examination found) {
         Map<String, List<String>> byVersion = found.nodes().stream()
                 .filter(found::hasAnswered)
                 .map(NodeStatus::node)
-                .filter(node -> !node.version().isEmpty())
+                .filter(node -> !node.release().equals(Release.UNKNOWN))
                 .collect(Collectors.groupingBy(
-                        NodeStatus.Node::version,
+                        node -> node.release().name(),
                         TreeMap::new,
                         Collectors.mapping(NodeStatus.Node::name, Collectors.toList())));
         if (byVersion.isEmpty()) {
@@ -148,6 +149,20 @@ record NodeChecks(Examination found) {
         return CheckResult.of(
                 "versions",
                 "The nodes run Trivet " + list(byVersion.keySet()) + ".",
-                byVersion.size() > 1 ? List.of(mixed) : List.of());
+                byVersion.size() > 1 ? List.of(mixed) : unfinishedUpgrade());
+    }
+
+    private List<Finding> unfinishedUpgrade() {
+        return found
+                .partitions()
+                .map(partitions -> NodeStatus.upgradeOf(partitions.map(), found.nodes()))
+                .filter(upgrade -> upgrade.target().isPresent())
+                .map(upgrade -> new Finding(
+                        WARNING,
+                        "The last upgrade is not finalized.",
+                        "You can still go back, but you cannot use the new features or install the next release.",
+                        upgrade.obstacle().orElse("Once you trust the release, run 'trivet upgrade finalize'.")))
+                .stream()
+                .toList();
     }
 }

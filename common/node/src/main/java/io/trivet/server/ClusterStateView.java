@@ -8,6 +8,7 @@ import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
@@ -169,7 +170,7 @@ final class ClusterStateView implements ClusterInfo {
         Heartbeat.Node node = heartbeat.node();
         long silenceMillis = silenceMillis(info);
         return new NodeStatus(
-                new NodeStatus.Node(node.name(), node.number(), node.httpUrl(), node.zone(), node.version()),
+                new NodeStatus.Node(node.name(), node.number(), node.httpUrl(), node.zone(), node.release()),
                 role(node.role()),
                 availability.health(silenceMillis),
                 silenceMillis,
@@ -207,13 +208,13 @@ final class ClusterStateView implements ClusterInfo {
     }
 
     private NodeStatus selfWithoutHeartbeat() {
-        NodeStatus.Node node = new NodeStatus.Node(self, OptionalInt.empty(), "", "", "");
+        NodeStatus.Node node = new NodeStatus.Node(self, OptionalInt.empty(), "", "", Release.UNKNOWN);
         return new NodeStatus(node, role, NodeHealth.UP, 0, Stats.UNKNOWN);
     }
 
     private NodeStatus workerWithoutHeartbeat(String name, OptionalInt number, String url, String zone) {
         return new NodeStatus(
-                new NodeStatus.Node(name, number, url, zone, ""),
+                new NodeStatus.Node(name, number, url, zone, Release.UNKNOWN),
                 Role.WORKER,
                 availability.health(FailureDetector.NEVER_HEARD),
                 NodeStatus.NEVER_HEARD,

@@ -3,6 +3,7 @@ package io.trivet.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.doctor.Doctor;
 import io.trivet.http.HttpResources;
 import io.trivet.http.NodeTelemetry;
@@ -29,7 +30,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,9 +46,6 @@ import java.util.stream.IntStream;
 public final class GatewayServer {
     /** The number of lanes of a controller. */
     public static final int NO_LANES = 0;
-
-    private static final String VERSION =
-            Objects.requireNonNullElse(GatewayServer.class.getPackage().getImplementationVersion(), "unpackaged");
 
     /** Tells apart the nodes of one process that listen on any free port. */
     private static final AtomicInteger FREE_PORT_IDS = new AtomicInteger();
@@ -114,7 +111,7 @@ public final class GatewayServer {
                 "shutdown", () -> leaving ? Optional.of("this node is shutting down") : Optional.empty());
         ServerMetrics.register(metrics, shared.loops(), membership, endpoint);
         ServerMetrics.registerPartitions(metrics, shared.cluster());
-        metrics.gauge("build.info", "Always 1; the label names the release", VERSION, any -> 1, "version", VERSION);
+        ServerMetrics.registerRelease(metrics, membership.maps());
     }
 
     private GatewayLoop.Node createShared() {
@@ -309,6 +306,6 @@ public final class GatewayServer {
                 lanes,
                 settings.http().url(actualPort),
                 settings.zone(),
-                VERSION);
+                Release.OWN);
     }
 }

@@ -1,7 +1,9 @@
 package io.trivet.server;
 
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.ZoneRisk;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
@@ -50,6 +52,21 @@ public final class ServerMetrics {
                 RelayTransport::relayedNodes);
         registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
+    }
+
+    static void registerRelease(Metrics metrics, ClusterMapTracker maps) {
+        Release own = Release.OWN;
+        metrics.gauge("build.info", "Always 1; the label names the release", own, any -> 1, "version", own.name());
+        metrics.gauge(
+                "cluster.version",
+                "Cluster version in the newest cluster map on this node",
+                maps,
+                known -> known.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
+        metrics.gauge(
+                "cluster.version.supported",
+                "Highest cluster version of this node's release; an upgrade is finalized once the cluster has it",
+                own,
+                Release::highest);
     }
 
     /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */

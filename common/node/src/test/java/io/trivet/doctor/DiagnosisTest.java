@@ -9,6 +9,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.NodeFacts.Link;
@@ -43,7 +44,7 @@ final class DiagnosisTest {
         WorkerInfo.State state = WorkerInfo.State.ACTIVE;
         boolean answers = true;
         String zone = NodeStatus.Node.DEFAULT_ZONE;
-        String version = "1.0.0";
+        Release release = new Release("1.0.0", 1, 1);
         String database = NodeStatus.Stats.OK;
         String postgresError = "";
         String server;
@@ -62,7 +63,7 @@ final class DiagnosisTest {
 
         NodeStatus status() {
             return new NodeStatus(
-                    new NodeStatus.Node(name, number, "", zone, version),
+                    new NodeStatus.Node(name, number, "", zone, release),
                     number.isPresent() ? NodeStatus.Role.WORKER : NodeStatus.Role.CONTROLLER,
                     health,
                     9_000,
@@ -180,9 +181,15 @@ final class DiagnosisTest {
     }
 
     @Test
+    void remindsOfAnUpgradeThatIsNotFinalized() {
+        Stream.concat(Stream.of(c1), w.stream()).forEach(node -> node.release = new Release("1.1.0", 1, 2));
+        assertFinds("WARNING versions: The last upgrade is not finalized.");
+    }
+
+    @Test
     void aNodeWithoutAMapStillChecksTheRest() {
         hasMap = false;
-        w.get(2).version = "1.1.0";
+        w.get(2).release = new Release("1.1.0", 1, 2);
         assertFinds(
                 "PROBLEM partitions: w0 has not joined a cluster.",
                 "WARNING versions: The nodes run different versions of Trivet: 1.0.0 on c1, w0, w1, w3, w4; 1.1.0");

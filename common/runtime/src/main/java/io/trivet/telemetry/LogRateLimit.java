@@ -21,6 +21,7 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "com.hazelcast.",
             "io.netty.",
             "io.vertx.",
+            "io.trivet.membership.HeartbeatFilter",
             "io.trivet.transport.cluster.SessionFactory",
             "io.trivet.transport.cluster.PortLimits",
             "io.trivet.transport.cluster.NodeDiscovery",

@@ -68,12 +68,12 @@ class VertxRunIT extends VertxRunFixture {
     }
 
     @Test
-    void aWorkerWithTheDatabaseOfADevelopmentBuildExitsAndSaysWhatToDo() throws Exception {
+    void aWorkerWithTheTablesOfAnotherProgramExitsAndSaysWhatToDo() throws Exception {
         Vertx vertx = Vertx.vertx();
         try {
             PgConnection.connect(vertx, postgres.access().url())
                     .compose(connection -> connection
-                            .query("create table node as select 5 as schema_version")
+                            .query("create table node as select 5 as id")
                             .execute())
                     .await(LIMIT.toSeconds(), TimeUnit.SECONDS);
         } finally {
@@ -84,6 +84,6 @@ class VertxRunIT extends VertxRunFixture {
 
         assertTrue(processes.get(0).waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "exits instead of retrying");
         assertEquals(3, processes.get(0).exitValue(), log("w1"));
-        assertTrue(log("w1").contains("Nothing was changed. Create a new cluster"), log("w1"));
+        assertTrue(log("w1").contains("Nothing was changed. Give this worker an empty"), log("w1"));
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -11,10 +12,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Creates the tables of {@code schema.sql} in an empty schema, and rejects the tables of any other version. */
+/** Creates and extends a worker's tables, unless this release does not fit the cluster version that they have stored. */
 final class DatabaseSchema {
-    /** The versions of releases start at 102. Lower versions belong to development builds. */
-    private static final int VERSION = 102;
+    /**
+     * Each script runs once. A further script may only add tables, and columns with defaults. The previous release must
+     * still work on the result, because an operator can go back to it.
+     */
+    private static final List<String> SCRIPTS = List.of(script("schema.sql"));
+
+    private static final String FIRST_ROW = "insert into node (timeline) values (" + FailoverCheck.TIMELINE + ");";
+    private static final String UNDEFINED_COLUMN = "42703";
 
     /** PostgreSQL's codes for a missing privilege, and for a schema that exists although the user cannot see it. */
     private static final List<String> NOT_PERMITTED = List.of("42501", "42P06");
@@ -30,11 +37,18 @@ final class DatabaseSchema {
     }
 
     /** The caller must hold the ownership lock. */
-    static Future<Void> createOrCheck(PgConnection connection, String schema) {
-        String firstRow = "insert into node (schema_version, timeline) values (%d, %s)"
-                .formatted(VERSION, FailoverCheck.TIMELINE);
+    static Future<Void> checkAndMigrate(PgConnection connection, String schema) {
         return hasTables(connection)
-                .compose(exists -> exists ? check(connection) : create(connection, schema, script() + firstRow));
+                .compose(exists -> exists ? check(connection) : Future.succeededFuture(0))
+                .compose(version -> version < SCRIPTS.size()
+                        ? create(connection, schema, migrationFrom(version))
+                        : Future.succeededFuture());
+    }
+
+    private static String migrationFrom(int version) {
+        return String.join("\n", SCRIPTS.subList(version, SCRIPTS.size()))
+                + (version == 0 ? FIRST_ROW : "")
+                + "update node set schema_version = " + SCRIPTS.size();
     }
 
     static Future<Boolean> hasTables(PgConnection connection) {
@@ -68,32 +82,37 @@ final class DatabaseSchema {
         return cause;
     }
 
-    static Future<Void> check(PgConnection connection) {
+    /** Returns the number of scripts that have run. A later release may have added its own. */
+    static Future<Integer> check(PgConnection connection) {
         return connection
-                .query("select schema_version from node")
+                .query("select schema_version, cluster_version, release from node")
                 .execute()
-                .map(found -> found.iterator().next().getInteger(0))
-                .compose(version -> version == VERSION
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(new StoreException(Kind.UNSUPPORTED, explainRejection(version))));
+                .recover(cause -> Future.failedFuture(explainForeignTable(cause)))
+                .map(found -> found.iterator().next())
+                .map(node -> {
+                    int clusterVersion = node.getInteger("cluster_version");
+                    if (!Release.OWN.fits(clusterVersion)) {
+                        throw new StoreException(
+                                Kind.OTHER_RELEASE,
+                                Release.OWN.explainMisfit("this node", clusterVersion, node.getString("release")));
+                    }
+                    return node.getInteger("schema_version");
+                });
     }
 
-    private static String explainRejection(int version) {
-        if (version > VERSION) {
-            return "the database belongs to a later release of Trivet (schema version " + version + ", supported up to "
-                    + VERSION + "). Nothing was changed. Use the later release.";
+    private static Throwable explainForeignTable(Throwable cause) {
+        if (cause instanceof PgException error && UNDEFINED_COLUMN.equals(error.getSqlState())) {
+            return new StoreException(
+                    Kind.UNSUPPORTED,
+                    "the database has a table 'node' that no release of Trivet has created. Nothing was changed."
+                            + " Give this worker an empty database, or choose another POSTGRES_SCHEMA");
         }
-        return """
-                the database belongs to a development build of Trivet (schema version %d), and this version cannot \
-                use it. Nothing was changed. Create a new cluster, without the old keys:
-                  Local cluster: delete its data directory, or choose another directory with --data.
-                  Docker Compose: run 'docker compose down -v', which deletes the data.
-                  Your own PostgreSQL: stop all nodes, and give every worker an empty database.""".formatted(version);
+        return cause;
     }
 
-    private static String script() {
-        try (InputStream script = DatabaseSchema.class.getResourceAsStream("schema.sql")) {
-            return new String(Objects.requireNonNull(script, "schema.sql").readAllBytes(), StandardCharsets.UTF_8);
+    private static String script(String name) {
+        try (InputStream script = DatabaseSchema.class.getResourceAsStream(name)) {
+            return new String(Objects.requireNonNull(script, name).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -198,6 +198,11 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     @Override
+    public Future<Void> saveMap(ClusterMap map) {
+        return saveLastSeen(Optional.of(map), List.of());
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return unlessFailed(queries::checkFence);
     }

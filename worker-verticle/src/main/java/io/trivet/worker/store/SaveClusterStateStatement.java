@@ -3,6 +3,7 @@ package io.trivet.worker.store;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +18,9 @@ import java.util.UUID;
 final class SaveClusterStateStatement implements FencedStatement {
     static final String SQL = Fence.WRITE_GUARD + """
             , n as (
-              update node set map_version = $4, map = $5 from f where map_version < $4
+              update node set map_version = $4, map = $5, cluster_version = greatest(cluster_version, $10),
+                release = case when cluster_version < $10 then $11 else release end
+              from f where map_version < $4
             ), l as (
               insert into lives
               select i.* from f, unnest($6::uuid[], $7::bigint[], $8::bigint[], $9::bigint[])
@@ -60,7 +63,9 @@ final class SaveClusterStateStatement implements FencedStatement {
                 .addValue(seen.stream().map(DatabaseLineage::identity).toArray(UUID[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::incarnation).toArray(Long[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::nonce).toArray(Long[]::new))
-                .addValue(seen.stream().map(DatabaseLineage::commitCount).toArray(Long[]::new));
+                .addValue(seen.stream().map(DatabaseLineage::commitCount).toArray(Long[]::new))
+                .addValue(map.map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER))
+                .addValue(Release.OWN.name());
     }
 
     @Override

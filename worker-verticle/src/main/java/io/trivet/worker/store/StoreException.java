@@ -26,6 +26,8 @@ public final class StoreException extends RuntimeException {
         DISK_ERROR,
         /** Stored data is permanently unreadable. Exit, so that other workers take over. */
         DAMAGED,
+        /** The database has a cluster version that this release does not support. The worker cannot start. */
+        OTHER_RELEASE,
         /** The server's version, configuration or schema is unacceptable. The worker cannot start. */
         UNSUPPORTED
     }

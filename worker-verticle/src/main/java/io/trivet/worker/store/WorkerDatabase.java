@@ -52,7 +52,7 @@ public final class WorkerDatabase {
     }
 
     /**
-     * Terminates the sessions of earlier processes, checks the schema and runs the {@link WorkerStartupTransaction}.
+     * Terminates the sessions of earlier processes, migrates the schema and runs the {@link WorkerStartupTransaction}.
      * On failure, the {@link StoreException.Kind} tells whether to retry.
      */
     public static Future<WorkerDatabase> open(StoreContext context, int lanes, Listener listener) {
@@ -72,7 +72,7 @@ public final class WorkerDatabase {
                 .compose(created -> OldSessionTerminator.seizeLock(connection))
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
-                .compose(ended -> DatabaseSchema.createOrCheck(connection, settings.schema()))
+                .compose(ended -> DatabaseSchema.checkAndMigrate(connection, settings.schema()))
                 .compose(installed -> FailoverCheck.require(connection, settings))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .compose(checked -> startup.execute(nonce())

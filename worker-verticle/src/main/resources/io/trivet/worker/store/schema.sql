@@ -1,11 +1,15 @@
--- The tables of a worker; see docs/internals/storage.md. If you change them, raise the version in DatabaseSchema.java.
+-- The tables of a worker; see docs/internals/storage.md. To change them, add a script to DatabaseSchema.java.
 -- No table lets vacuum truncate it, because that would block other statements.
 
 -- One row: the database's identity, its number of starts (incarnation), and the newest saved cluster map.
 -- timeline is the last PostgreSQL timeline that the worker has accepted; see FailoverCheck.java.
+-- schema_version counts the scripts that have run. cluster_version is the highest of all saved maps, and release names
+-- the release that saved it. Every release reads these three columns before it changes anything, so they never change.
 create table node (
   only_one boolean primary key default true check (only_one),
-  schema_version int not null,
+  schema_version int not null default 0,
+  cluster_version int not null default 0,
+  release text not null default '',
   identity uuid not null default gen_random_uuid(),
   incarnation bigint not null default 0,
   nonce bigint not null default 0,

@@ -55,6 +55,11 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     @Override
+    public Future<Void> saveMap(ClusterMap map) {
+        return loop.onLoop(() -> store.saveMap(map));
+    }
+
+    @Override
     public Future<Void> checkFence() {
         return loop.onLoop(store::checkFence);
     }

@@ -27,8 +27,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a worker starts on a database and takes it over from earlier processes. */
 @ExtendWith(SharedPostgresExtension.class)
@@ -156,11 +154,7 @@ class WorkerDatabaseIT {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1));
         WorkerInfo worker = new WorkerInfo(1, OTHER, "w1", 3, 100, WorkerInfo.State.ACTIVE, "http://here", "zone");
         return new ClusterMap(
-                new UUID(1, 1),
-                version,
-                ClusterPolicy.of(1),
-                2,
-                ClusterMap.NEVER_RECOVERED,
+                new ClusterMap.Header(1, new UUID(1, 1), version, ClusterPolicy.of(1), 2, ClusterMap.NEVER_RECOVERED),
                 List.of(worker),
                 List.of(new ClusterMap.Assignment(config, 1)),
                 config);
@@ -202,26 +196,30 @@ class WorkerDatabaseIT {
     }
 
     @Test
-    void rejectsANewerSchema() {
+    void acceptsTheAdditionsOfALaterRelease() {
         database.start();
         database.sql("update node set schema_version = 1000");
-        StoreException failure = StoreTestLoop.failure(database.starting());
-        assertEquals(Kind.UNSUPPORTED, failure.kind());
-        assertTrue(failure.getMessage().contains("later release"), failure.getMessage());
+        for (String table : List.of(
+                "node", "lives", "fences", "partitions", "rows", "written_keys", "unsettled", "log", "checkpoints")) {
+            database.sql("alter table " + table + " add column added int not null default 0");
+        }
+        await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
+        assertEquals(List.of("a"), database.keys());
+        assertEquals(
+                1000, database.sql("select schema_version from node").get(0).getInteger(0));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 5})
-    void rejectsADevelopmentSchemaAndChangesNothing(int version) {
+    @Test
+    void rejectsALaterClusterVersionAndChangesNothing() {
         await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
-        database.sql("update node set schema_version = $1", version);
+        database.sql("update node set cluster_version = 1000, release = '7.0.0'");
         String state = "select node::text || fences::text from node, fences";
         String before = database.sql(state).get(0).getString(0);
 
         StoreException failure = StoreTestLoop.failure(database.starting());
 
-        assertEquals(Kind.UNSUPPORTED, failure.kind());
-        assertTrue(failure.getMessage().contains("Nothing was changed. Create a new cluster"), failure.getMessage());
+        assertEquals(Kind.OTHER_RELEASE, failure.kind());
+        assertTrue(failure.getMessage().contains("Install Trivet 7.0.0"), failure.getMessage());
         assertEquals(before, database.sql(state).get(0).getString(0));
         assertEquals(List.of("a"), database.keys());
     }

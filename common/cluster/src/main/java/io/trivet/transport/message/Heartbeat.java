@@ -2,6 +2,8 @@ package io.trivet.transport.message;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -10,7 +12,7 @@ import java.util.UUID;
 /**
  * The state that each node publishes about itself twice a second.
  *
- * @param cluster the id of the node's cluster; empty until the node has seen a cluster map
+ * @param cluster empty until the node has seen a cluster map
  * @param lineage the lineage of the node's database, if it has one
  * @param mapVersion the newest cluster map version that the node has seen, or 0
  * @param eligibleForMillis how long a controller has been able to manage the cluster map, or 0 if it is not. The
@@ -19,7 +21,7 @@ import java.util.UUID;
  */
 public record Heartbeat(
         Node node,
-        Optional<UUID> cluster,
+        Optional<Cluster> cluster,
         Optional<DatabaseLineage> lineage,
         long mapVersion,
         PartitionReport partitions,
@@ -39,7 +41,6 @@ public record Heartbeat(
      * @param session the session id, which changes each time the node joins the cluster
      * @param number the worker number; empty until the worker is in the cluster map and has passed the lineage check
      * @param lanes the number of lanes, 0 for a controller
-     * @param version the Trivet version
      */
     public record Node(
             Role role,
@@ -49,7 +50,21 @@ public record Heartbeat(
             int lanes,
             String httpUrl,
             String zone,
-            String version) {}
+            Release release) {}
+
+    /** The id and the cluster version in the node's newest cluster map. */
+    public record Cluster(UUID id, int version) {
+        public static Cluster of(ClusterMap map) {
+            return new Cluster(map.clusterId(), map.clusterVersion());
+        }
+    }
+
+    /** The start of every heartbeat. Its bytes never change, so that any two releases can tell whether they fit. */
+    public record Header(String name, Release release, Optional<Cluster> cluster) {}
+
+    public Header header() {
+        return new Header(node.name(), node.release(), cluster);
+    }
 
     /**
      * The partitions that a worker leads.

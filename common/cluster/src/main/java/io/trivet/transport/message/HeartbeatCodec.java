@@ -6,6 +6,9 @@ import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
+import io.trivet.transport.message.Heartbeat.Cluster;
+import io.trivet.transport.message.Heartbeat.Header;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
@@ -30,11 +33,18 @@ public final class HeartbeatCodec {
 
     private HeartbeatCodec() {}
 
+    /** Encodes a heartbeat without a body, which only tells the other nodes about the sender's release. */
+    public static Buffer encode(Header header) {
+        ByteWriter out = new ByteWriter();
+        writeHeader(out, header);
+        return Buffer.buffer(out.toByteArray());
+    }
+
     public static Buffer encode(Heartbeat heartbeat) {
         ByteWriter out = new ByteWriter();
+        writeHeader(out, heartbeat.header());
         out.writeByte(FORMAT);
         writeNode(out, heartbeat.node());
-        out.writeOptional(heartbeat.cluster(), ByteWriter::writeUuid);
         out.writeOptional(heartbeat.lineage(), HeartbeatCodec::writeLineage);
         out.writeVarint(heartbeat.mapVersion());
         writePartitionReport(out, heartbeat.partitions());
@@ -47,10 +57,11 @@ public final class HeartbeatCodec {
     /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     public static Heartbeat decode(Buffer body) {
         ByteReader in = new ByteReader(body.getBytes());
+        Header header = readHeader(in);
         require(in.readByte() == FORMAT, "unknown heartbeat format");
         Heartbeat heartbeat = new Heartbeat(
-                readNode(in),
-                in.readOptional(ByteReader::readUuid),
+                readNode(in, header),
+                header.cluster(),
                 in.readOptional(HeartbeatCodec::readLineage),
                 in.readVarint(),
                 readPartitionReport(in),
@@ -61,27 +72,49 @@ public final class HeartbeatCodec {
         return heartbeat;
     }
 
+    /** Reads the header of any release, and ignores what follows. Throws like {@link #decode}. */
+    public static Header decodeHeader(Buffer body) {
+        return readHeader(new ByteReader(body.getBytes()));
+    }
+
+    private static void writeHeader(ByteWriter out, Header header) {
+        out.writeString(header.name());
+        out.writeString(header.release().name());
+        out.writeVarint(header.release().lowest());
+        out.writeVarint(header.release().highest());
+        out.writeOptional(header.cluster(), (to, cluster) -> {
+            to.writeUuid(cluster.id());
+            to.writeVarint(cluster.version());
+        });
+    }
+
+    private static Header readHeader(ByteReader in) {
+        return new Header(
+                in.readString(),
+                new Release(in.readString(), in.readVarint(Integer.MAX_VALUE), in.readVarint(Integer.MAX_VALUE)),
+                in.readOptional(from -> new Cluster(from.readUuid(), from.readVarint(Integer.MAX_VALUE))));
+    }
+
     private static void writeNode(ByteWriter out, Node node) {
         out.writeByte(ROLES.indexOf(node.role()));
-        out.writeString(node.name());
+
         out.writeString(node.session());
         out.writeVarint(node.number().orElse(-1) + 1);
         out.writeVarint(node.lanes());
         out.writeString(node.httpUrl());
         out.writeString(node.zone());
-        out.writeString(node.version());
     }
 
-    private static Node readNode(ByteReader in) {
+    private static Node readNode(ByteReader in, Header header) {
         return new Node(
                 ROLES.get(in.readByte(ROLES.size() - 1)),
-                in.readString(),
+                header.name(),
                 in.readString(),
                 readWorkerNumber(in),
                 in.readVarint(Integer.MAX_VALUE),
                 in.readString(),
                 in.readString(),
-                in.readString());
+                header.release());
     }
 
     private static OptionalInt readWorkerNumber(ByteReader in) {

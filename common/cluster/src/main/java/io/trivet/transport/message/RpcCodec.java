@@ -65,6 +65,7 @@ public final class RpcCodec {
     private static final int REBALANCE = 3;
     private static final int RECOVER = 4;
     private static final int CONDITIONAL = 5;
+    private static final int FINALIZE_UPGRADE = 6;
 
     private RpcCodec() {}
 
@@ -282,6 +283,8 @@ public final class RpcCodec {
             out.writeVarint(remove.worker());
         } else if (command instanceof AdminCommand.Rebalance) {
             out.writeByte(REBALANCE);
+        } else if (command instanceof AdminCommand.FinalizeUpgrade) {
+            out.writeByte(FINALIZE_UPGRADE);
         } else if (command instanceof AdminCommand.Recover recover) {
             out.writeByte(RECOVER);
             ClusterMapCodec.writeWorkerSet(out, recover.lost());
@@ -296,6 +299,7 @@ public final class RpcCodec {
         int type = in.readByte();
         return switch (type) {
             case REBALANCE -> new AdminCommand.Rebalance();
+            case FINALIZE_UPGRADE -> new AdminCommand.FinalizeUpgrade();
             case RECOVER -> new AdminCommand.Recover(ClusterMapCodec.readWorkerSet(in));
             case CONDITIONAL -> new AdminCommand.Conditional(readWorkerCommand(in.readByte(), in), in.readVarint());
             default -> readWorkerCommand(type, in);

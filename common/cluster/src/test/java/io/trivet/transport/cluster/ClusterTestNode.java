@@ -1,5 +1,6 @@
 package io.trivet.transport.cluster;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.EventBusAddresses;
@@ -58,7 +59,8 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
         this.connection = new ClusterConnection(name, settings, this);
         this.loop = local.getOrCreateContext();
         connection.listen(EventBusAddresses.MAIN_ENDPOINT, loop, this::onMessage);
-        connection.subscribe(EventBusAddresses.HEARTBEATS, loop, nodeList::receive);
+        connection.subscribe(
+                EventBusAddresses.HEARTBEATS, loop, body -> nodeList.onHeartbeat(HeartbeatCodec.decode(body)));
     }
 
     Future<Void> start() {
@@ -101,8 +103,8 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
     }
 
     private Heartbeat heartbeat(String session) {
-        Heartbeat.Node node =
-                new Heartbeat.Node(Role.CONTROLLER, name, session, OptionalInt.empty(), 0, "http://x", "zone", "0");
+        Heartbeat.Node node = new Heartbeat.Node(
+                Role.CONTROLLER, name, session, OptionalInt.empty(), 0, "http://x", "zone", Release.OWN);
         return new Heartbeat(
                 node, Optional.empty(), Optional.empty(), 0, PartitionReport.NONE, StoreReport.NONE, 0, now());
     }

@@ -7,6 +7,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
@@ -70,9 +71,11 @@ class HeartbeatCodecTest {
     }
 
     @Test
-    void rejectsAnUnknownFormat() {
-        byte[] bytes = HeartbeatCodec.encode(heartbeat()).getBytes();
-        bytes[0] = 2;
+    void readsOnlyTheHeaderOfAnUnknownFormat() {
+        Heartbeat heartbeat = heartbeat();
+        byte[] bytes = HeartbeatCodec.encode(heartbeat).getBytes();
+        bytes[HeartbeatCodec.encode(heartbeat.header()).length()] = 2;
+        assertEquals(heartbeat.header(), HeartbeatCodec.decodeHeader(Buffer.buffer(bytes)));
 
         assertThrows(IllegalArgumentException.class, () -> HeartbeatCodec.decode(Buffer.buffer(bytes)));
     }
@@ -92,7 +95,7 @@ class HeartbeatCodecTest {
     private Heartbeat heartbeat() {
         return new Heartbeat(
                 node(),
-                samples.optional(samples::uuid),
+                samples.optional(() -> new Heartbeat.Cluster(samples.uuid(), 1)),
                 samples.optional(samples::lineage),
                 samples.number(),
                 partitionReport(),
@@ -110,7 +113,7 @@ class HeartbeatCodecTest {
                 samples.natural(),
                 samples.text(),
                 samples.text(),
-                samples.text());
+                new Release(samples.text(), samples.natural(), samples.natural()));
     }
 
     private PartitionReport partitionReport() {

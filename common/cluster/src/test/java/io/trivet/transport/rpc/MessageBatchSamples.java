@@ -190,6 +190,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new AdminCommand.Remove(worker()),
                 () -> new AdminCommand.Conditional(new AdminCommand.Drain(worker()), natural()),
                 AdminCommand.Rebalance::new,
+                AdminCommand.FinalizeUpgrade::new,
                 () -> new AdminCommand.Recover(WorkerSet.of(worker(), worker()))));
     }
 

@@ -30,9 +30,8 @@ class WireFormatTest {
         ClusterMap map = samples.map();
         ClusterMap.Assignment assignment = map.partitions().get(0);
         ClusterMapDiff diff = new ClusterMapDiff(
-                map.clusterId(),
+                new ClusterMap.Header(1, map.clusterId(), 301, new ClusterPolicy(3, List.of("east")), 9, 200),
                 300,
-                new ClusterMapDiff.Header(301, new ClusterPolicy(3, List.of("east")), 9, 200),
                 map.workers(),
                 WorkerSet.of(1, 7),
                 List.of(

@@ -19,6 +19,9 @@ public sealed interface AdminCommand {
     /** Plans replica moves now, and stops waiting for workers that are down. */
     record Rebalance() implements AdminCommand {}
 
+    /** Raises the cluster version to the highest that the nodes support. The previous release can then not return. */
+    record FinalizeUpgrade() implements AdminCommand {}
+
     /**
      * Declares workers permanently lost, as a last resort. Every partition that has no quorum without them continues
      * from its survivors, and so does the cluster map. Writes that no survivor has are lost.

@@ -1,6 +1,7 @@
 package io.trivet.core.topology;
 
 import io.trivet.core.data.KeyHash;
+import io.trivet.core.upgrade.Release;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -16,22 +17,12 @@ import java.util.stream.Stream;
  * <p>The map itself is replicated by consensus, and nodes use a version only after it was chosen. To change the map,
  * start with {@link #nextVersion()}.
  *
- * @param nextWorkerNumber the number for the next new worker. Numbers are never reused, because ballots contain them.
- * @param recoveredInVersion the version of the last recovery from quorum loss, or {@link #NEVER_RECOVERED}. It is never
- *     cleared, so that a missing write can be explained years later.
  * @param workers sorted by number
  * @param partitions indexed by partition; the count is fixed at bootstrap
  * @param mapVoters the config of the partition that stores this map
  */
 public record ClusterMap(
-        UUID clusterId,
-        long version,
-        ClusterPolicy policy,
-        int nextWorkerNumber,
-        long recoveredInVersion,
-        List<WorkerInfo> workers,
-        List<Assignment> partitions,
-        PartitionConfig mapVoters) {
+        Header header, List<WorkerInfo> workers, List<Assignment> partitions, PartitionConfig mapVoters) {
 
     public static final long NEVER_RECOVERED = 0;
 
@@ -43,19 +34,38 @@ public record ClusterMap(
     public ClusterMap {
         workers = List.copyOf(workers);
         partitions = List.copyOf(partitions);
-        require(version > 0, "the version must be positive");
-        require(
-                nextWorkerNumber >= 0 && nextWorkerNumber <= WorkerSet.CONTROLLER_BIT,
-                "the next worker number is out of range");
-        require(
-                recoveredInVersion >= NEVER_RECOVERED && recoveredInVersion <= version,
-                "the recovery version must be between 0 and the map version");
         require(!partitions.isEmpty() && partitions.size() <= MAX_PARTITIONS, "the partition count is out of range");
-        requireUniqueWorkers(workers, nextWorkerNumber);
+        requireUniqueWorkers(workers, header.nextWorkerNumber);
         requireKnownWorkers(workers, partitions, mapVoters);
     }
 
-    /** Creates version 1 for a new cluster. */
+    /**
+     * The small fields of a map.
+     *
+     * @param clusterVersion selects the formats that all nodes write. It never falls.
+     * @param nextWorkerNumber the number for the next new worker. Numbers are never reused, because ballots contain them.
+     * @param recoveredInVersion the version of the last recovery from quorum loss, or {@link #NEVER_RECOVERED}. It is
+     *     never cleared, so that a missing write can be explained years later.
+     */
+    public record Header(
+            int clusterVersion,
+            UUID clusterId,
+            long version,
+            ClusterPolicy policy,
+            int nextWorkerNumber,
+            long recoveredInVersion) {
+        public Header {
+            require(clusterVersion > 0 && version > 0, "the versions must be positive");
+            require(
+                    nextWorkerNumber >= 0 && nextWorkerNumber <= WorkerSet.CONTROLLER_BIT,
+                    "the next worker number is out of range");
+            require(
+                    recoveredInVersion >= NEVER_RECOVERED && recoveredInVersion <= version,
+                    "the recovery version must be between 0 and the map version");
+        }
+    }
+
+    /** Creates the first map of a new cluster, which gets the highest cluster version of this release. */
     public static ClusterMap initial(
             UUID clusterId,
             int replicationFactor,
@@ -64,26 +74,44 @@ public record ClusterMap(
             PartitionConfig mapVoters) {
         int nextWorkerNumber =
                 workers.stream().mapToInt(WorkerInfo::number).max().orElse(-1) + 1;
-        return new ClusterMap(
-                clusterId,
-                1,
-                ClusterPolicy.of(replicationFactor),
-                nextWorkerNumber,
-                NEVER_RECOVERED,
-                workers,
-                partitions,
-                mapVoters);
+        ClusterPolicy policy = ClusterPolicy.of(replicationFactor);
+        Header header = new Header(Release.OWN.highest(), clusterId, 1, policy, nextWorkerNumber, NEVER_RECOVERED);
+        return new ClusterMap(header, workers, partitions, mapVoters);
+    }
+
+    public int clusterVersion() {
+        return header.clusterVersion;
+    }
+
+    public UUID clusterId() {
+        return header.clusterId;
+    }
+
+    public long version() {
+        return header.version;
+    }
+
+    public ClusterPolicy policy() {
+        return header.policy;
+    }
+
+    public int nextWorkerNumber() {
+        return header.nextWorkerNumber;
+    }
+
+    public long recoveredInVersion() {
+        return header.recoveredInVersion;
     }
 
     public int replicationFactor() {
-        return policy.replicationFactor();
+        return policy().replicationFactor();
     }
 
     /** See {@link ClusterPolicy#leaderRank}. */
     public int leaderRank(int worker) {
-        return policy.leaderZones().isEmpty()
+        return policy().leaderZones().isEmpty()
                 ? 0
-                : policy.leaderRank(worker(worker).map(WorkerInfo::zone).orElse(""));
+                : policy().leaderRank(worker(worker).map(WorkerInfo::zone).orElse(""));
     }
 
     /** Orders workers by their zone's rank, and then by number. All nodes use this order to choose a leader. */
@@ -101,7 +129,7 @@ public record ClusterMap(
 
     /** Whether an operator ever forced a recovery, which may have lost acknowledged writes. */
     public boolean wasRecovered() {
-        return recoveredInVersion != NEVER_RECOVERED;
+        return recoveredInVersion() != NEVER_RECOVERED;
     }
 
     public Assignment assignment(int partition) {

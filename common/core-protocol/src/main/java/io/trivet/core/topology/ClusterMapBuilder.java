@@ -17,6 +17,7 @@ public final class ClusterMapBuilder {
     private final List<ClusterMap.Assignment> partitions;
     private PartitionConfig mapVoters;
     private ClusterPolicy policy;
+    private int clusterVersion;
     private int nextWorkerNumber;
     private long recoveredInVersion;
 
@@ -26,6 +27,7 @@ public final class ClusterMapBuilder {
         this.partitions = new ArrayList<>(base.partitions());
         this.mapVoters = base.mapVoters();
         this.policy = base.policy();
+        this.clusterVersion = base.clusterVersion();
         this.nextWorkerNumber = base.nextWorkerNumber();
         this.recoveredInVersion = base.recoveredInVersion();
     }
@@ -64,6 +66,11 @@ public final class ClusterMapBuilder {
         return this;
     }
 
+    public ClusterMapBuilder raiseClusterVersion(int version) {
+        clusterVersion = Math.max(clusterVersion, version);
+        return this;
+    }
+
     /** Records permanently that this version recovers from a quorum loss and may lose data. */
     public ClusterMapBuilder markRecovered() {
         recoveredInVersion = base.version() + 1;
@@ -71,15 +78,9 @@ public final class ClusterMapBuilder {
     }
 
     public ClusterMap build() {
-        return new ClusterMap(
-                base.clusterId(),
-                base.version() + 1,
-                policy,
-                nextWorkerNumber,
-                recoveredInVersion,
-                List.copyOf(workers.values()),
-                partitions,
-                mapVoters);
+        ClusterMap.Header header = new ClusterMap.Header(
+                clusterVersion, base.clusterId(), base.version() + 1, policy, nextWorkerNumber, recoveredInVersion);
+        return new ClusterMap(header, List.copyOf(workers.values()), partitions, mapVoters);
     }
 
     private static void requireNewer(PartitionConfig current, PartitionConfig config) {

@@ -5,6 +5,7 @@ import static io.trivet.core.data.ByteReader.require;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.upgrade.Release;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,10 +17,6 @@ import java.util.Optional;
  * throw an {@link IllegalArgumentException} if the bytes are malformed.
  */
 public final class ClusterMapCodec {
-
-    private static final int MAP_FORMAT = 1;
-
-    private static final int DIFF_FORMAT = 1;
 
     private static final byte MAP_UPDATE = 0;
     private static final byte DIFF_UPDATE = 1;
@@ -34,12 +31,7 @@ public final class ClusterMapCodec {
 
     public static byte[] encode(ClusterMap map) {
         ByteWriter out = new ByteWriter();
-        out.writeByte(MAP_FORMAT);
-        out.writeUuid(map.clusterId());
-        out.writeVarint(map.version());
-        writePolicy(out, map.policy());
-        out.writeVarint(map.nextWorkerNumber());
-        out.writeVarint(map.recoveredInVersion());
+        writeHeader(out, map.header());
         out.writeList(map.workers(), ClusterMapCodec::writeWorker);
         out.writeList(map.partitions(), ClusterMapCodec::writeAssignment);
         writeConfig(out, map.mapVoters());
@@ -47,15 +39,14 @@ public final class ClusterMapCodec {
     }
 
     public static ClusterMap decode(byte[] bytes) {
+        return decode(bytes, Release.OWN);
+    }
+
+    /** Refuses the map of a cluster version above the reader's, so that an old node can neither use nor change it. */
+    public static ClusterMap decode(byte[] bytes, Release reader) {
         ByteReader in = new ByteReader(bytes);
-        int format = in.readByte();
-        require(format == MAP_FORMAT, "unknown cluster map format " + format);
         ClusterMap map = new ClusterMap(
-                in.readUuid(),
-                readNonNegative(in),
-                readPolicy(in),
-                in.readVarint(WorkerSet.CONTROLLER_BIT),
-                readNonNegative(in),
+                readHeader(in, reader),
                 in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
                 in.readList(MIN_ASSIGNMENT_BYTES, ClusterMapCodec::readAssignment),
                 readConfig(in));
@@ -63,25 +54,33 @@ public final class ClusterMapCodec {
         return map;
     }
 
-    private static void writePolicy(ByteWriter out, ClusterPolicy policy) {
-        out.writeVarint(policy.replicationFactor());
-        out.writeList(policy.leaderZones(), ByteWriter::writeString);
+    /** The cluster version comes first, because it selects the format of all that follows. */
+    private static void writeHeader(ByteWriter out, ClusterMap.Header header) {
+        out.writeVarint(header.clusterVersion());
+        out.writeUuid(header.clusterId());
+        out.writeVarint(header.version());
+        out.writeVarint(header.policy().replicationFactor());
+        out.writeList(header.policy().leaderZones(), ByteWriter::writeString);
+        out.writeVarint(header.nextWorkerNumber());
+        out.writeVarint(header.recoveredInVersion());
     }
 
-    private static ClusterPolicy readPolicy(ByteReader in) {
-        return new ClusterPolicy(in.readVarint(Integer.MAX_VALUE), in.readList(1, ByteReader::readString));
+    private static ClusterMap.Header readHeader(ByteReader in, Release reader) {
+        int clusterVersion = in.readVarint(Integer.MAX_VALUE);
+        require(clusterVersion <= reader.highest(), "unknown cluster version " + clusterVersion);
+        return new ClusterMap.Header(
+                clusterVersion,
+                in.readUuid(),
+                readNonNegative(in),
+                new ClusterPolicy(in.readVarint(Integer.MAX_VALUE), in.readList(1, ByteReader::readString)),
+                in.readVarint(WorkerSet.CONTROLLER_BIT),
+                readNonNegative(in));
     }
 
     public static byte[] encodeDiff(ClusterMapDiff diff) {
         ByteWriter out = new ByteWriter();
-        out.writeByte(DIFF_FORMAT);
-        out.writeUuid(diff.clusterId());
+        writeHeader(out, diff.header());
         out.writeVarint(diff.baseVersion());
-        ClusterMapDiff.Header header = diff.header();
-        out.writeVarint(header.version());
-        writePolicy(out, header.policy());
-        out.writeVarint(header.nextWorkerNumber());
-        out.writeVarint(header.recoveredInVersion());
         out.writeList(diff.changedWorkers(), ClusterMapCodec::writeWorker);
         writeWorkerSet(out, diff.forgottenWorkers());
         out.writeVarint(diff.changedPartitions().size());
@@ -97,16 +96,9 @@ public final class ClusterMapCodec {
 
     public static ClusterMapDiff decodeDiff(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        int format = in.readByte();
-        require(format == DIFF_FORMAT, "unknown diff format " + format);
         ClusterMapDiff diff = new ClusterMapDiff(
-                in.readUuid(),
+                readHeader(in, Release.OWN),
                 readNonNegative(in),
-                new ClusterMapDiff.Header(
-                        readNonNegative(in),
-                        readPolicy(in),
-                        in.readVarint(WorkerSet.CONTROLLER_BIT),
-                        readNonNegative(in)),
                 in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
                 readWorkerSet(in),
                 readChangedPartitions(in),

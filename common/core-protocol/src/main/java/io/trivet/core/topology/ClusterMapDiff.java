@@ -6,29 +6,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
  * The changes between two versions of the cluster map. Controllers publish diffs because the map of a large cluster is
  * big. A node that does not have the base version fetches the whole map instead.
  *
+ * @param header that of the newer map
  * @param changedWorkers added or updated workers
  * @param forgottenWorkers workers that are missing from the newer map
  * @param changedPartitions partitions with a new config or preferred leader, in ascending order
  * @param mapVoters the map voters of the newer map, even if unchanged
  */
 public record ClusterMapDiff(
-        UUID clusterId,
+        ClusterMap.Header header,
         long baseVersion,
-        Header header,
         List<WorkerInfo> changedWorkers,
         WorkerSet forgottenWorkers,
         List<ChangedPartition> changedPartitions,
         PartitionConfig mapVoters) {
-
-    /** The small fields of the newer {@link ClusterMap}. */
-    public record Header(long version, ClusterPolicy policy, int nextWorkerNumber, long recoveredInVersion) {}
 
     public record ChangedPartition(int partition, ClusterMap.Assignment assignment) {}
 
@@ -48,9 +44,8 @@ public record ClusterMapDiff(
                     "cannot compute a diff from " + describe(older) + " to " + describe(newer));
         }
         return new ClusterMapDiff(
-                newer.clusterId(),
+                newer.header(),
                 older.version(),
-                new Header(newer.version(), newer.policy(), newer.nextWorkerNumber(), newer.recoveredInVersion()),
                 changedWorkers(older, newer),
                 numbers(older).minus(numbers(newer)),
                 changedPartitions(older, newer),
@@ -63,7 +58,7 @@ public record ClusterMapDiff(
      * @throws IllegalArgumentException if the result would be an invalid map
      */
     public Optional<ClusterMap> applyTo(ClusterMap map) {
-        if (!map.clusterId().equals(clusterId) || map.version() != baseVersion) {
+        if (!map.clusterId().equals(header.clusterId()) || map.version() != baseVersion) {
             return Optional.empty();
         }
         List<ClusterMap.Assignment> partitions = new ArrayList<>(map.partitions());
@@ -73,15 +68,7 @@ public record ClusterMapDiff(
             }
             partitions.set(each.partition(), each.assignment());
         }
-        return Optional.of(new ClusterMap(
-                clusterId,
-                header.version(),
-                header.policy(),
-                header.nextWorkerNumber(),
-                header.recoveredInVersion(),
-                workersAfter(map),
-                partitions,
-                mapVoters));
+        return Optional.of(new ClusterMap(header, workersAfter(map), partitions, mapVoters));
     }
 
     private List<WorkerInfo> workersAfter(ClusterMap map) {

@@ -35,11 +35,13 @@ class ClusterMapCodecTest {
         PartitionConfig config = PartitionConfig.of(PartitionConfig.MAX_EPOCH, WorkerSet.of(0x7FFF));
         List<ClusterMap.Assignment> partitions = List.of(new ClusterMap.Assignment(config, 0x7FFF));
         ClusterMap map = new ClusterMap(
-                new UUID(-1, -1),
-                Long.MAX_VALUE,
-                ClusterPolicy.of(Integer.MAX_VALUE),
-                0x8000,
-                Long.MAX_VALUE,
+                new ClusterMap.Header(
+                        1,
+                        new UUID(-1, -1),
+                        Long.MAX_VALUE,
+                        ClusterPolicy.of(Integer.MAX_VALUE),
+                        0x8000,
+                        Long.MAX_VALUE),
                 List.of(worker),
                 partitions,
                 config);

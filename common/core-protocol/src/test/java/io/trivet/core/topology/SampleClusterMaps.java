@@ -45,11 +45,14 @@ final class SampleClusterMaps {
                 .toList();
         long version = 1 + (random.nextLong() >>> 1 + random.nextInt(60));
         return new ClusterMap(
-                new UUID(random.nextLong(), random.nextLong()),
-                version,
-                new ClusterPolicy(1 + random.nextInt(5), List.of("east", "west").subList(0, random.nextInt(3))),
-                workers * step + random.nextInt(10),
-                random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version),
+                new ClusterMap.Header(
+                        1,
+                        new UUID(random.nextLong(), random.nextLong()),
+                        version,
+                        new ClusterPolicy(
+                                1 + random.nextInt(5), List.of("east", "west").subList(0, random.nextInt(3))),
+                        workers * step + random.nextInt(10),
+                        random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version)),
                 known,
                 partitions,
                 randomConfig(random, workers, step));

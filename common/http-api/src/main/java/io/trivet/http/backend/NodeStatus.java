@@ -1,6 +1,10 @@
 package io.trivet.http.backend;
 
+import io.trivet.core.planning.UpgradePlanner;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -10,6 +14,18 @@ import java.util.OptionalInt;
  */
 public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeatAgeMillis, Stats stats) {
     public static final long NEVER_HEARD = -1;
+
+    /** Tells from these nodes how far an upgrade has come. */
+    public static UpgradePlanner upgradeOf(ClusterMap map, List<NodeStatus> nodes) {
+        return new UpgradePlanner(
+                map,
+                nodes.stream()
+                        .filter(status -> status.health == NodeHealth.UP)
+                        .map(NodeStatus::node)
+                        .filter(node -> !node.release.equals(Release.UNKNOWN))
+                        .map(node -> new UpgradePlanner.LiveNode(node.name, node.number, node.release))
+                        .toList());
+    }
 
     public enum Role {
         CONTROLLER,
@@ -21,9 +37,8 @@ public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeat
      *
      * @param number the worker's number, once it is in the cluster map
      * @param url the address of its HTTP API; empty if unknown
-     * @param version the software version; empty if unknown
      */
-    public record Node(String name, OptionalInt number, String url, String zone, String version) {
+    public record Node(String name, OptionalInt number, String url, String zone, Release release) {
         /** The zone of a node without the setting {@code ZONE}. */
         public static final String DEFAULT_ZONE = "default";
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Serves the admin commands drain, undrain, remove, rebalance and leave. */
+/** Serves the admin commands drain, undrain, remove, rebalance, finalize and leave. */
 public final class AdminEndpoints {
     private final AdminClient admin;
     private final ClusterInfo cluster;
@@ -48,6 +48,10 @@ public final class AdminEndpoints {
 
     public Future<ApiResponse> rebalance(ApiRequest request) {
         return execute(new AdminCommand.Rebalance(), request);
+    }
+
+    public Future<ApiResponse> finalizeUpgrade(ApiRequest request) {
+        return execute(new AdminCommand.FinalizeUpgrade(), request);
     }
 
     /** Prepares this node for shutdown. Unlike the other commands, it does not go to the active controller. */

@@ -7,6 +7,7 @@ import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiRequest;
@@ -63,7 +64,7 @@ public final class BackupEndpoints {
         JsonObject header = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("partitions", partitions)
-                .put("release", backend.cluster().self().node().version());
+                .put("release", Release.OWN.name());
         Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
                 UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
         if (!state.free.tryAcquire()) {

@@ -1,9 +1,11 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
@@ -40,6 +42,7 @@ public final class ClusterEndpoints {
                 .count();
         JsonObject json = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
+                .put("cluster_version", map.clusterVersion())
                 .put("map_version", map.version())
                 .put("replicas", map.replicationFactor())
                 .put("partitions", partitions)
@@ -53,6 +56,12 @@ public final class ClusterEndpoints {
         if (map.recoveredInVersion() > 0) {
             json.put("last_recovery_map_version", map.recoveredInVersion());
         }
+        UpgradePlanner upgrade = NodeStatus.upgradeOf(map, cluster.nodes());
+        upgrade.target().ifPresent(target -> {
+            JsonObject state = new JsonObject().put("to_cluster_version", target);
+            upgrade.obstacle().ifPresent(obstacle -> state.put("obstacle", obstacle));
+            json.put("upgrade", state);
+        });
         OutageDescription.of(health, names).ifPresent(text -> json.put("unavailable_because", text));
         return ApiResponse.json(200, json);
     }
@@ -145,8 +154,12 @@ public final class ClusterEndpoints {
         }
         json.put("url", node.url())
                 .put("zone", node.zone())
-                .put("version", node.version())
+                .put("version", node.release().name())
                 .put("map_version", status.stats().mapVersion());
+        if (!node.release().equals(Release.UNKNOWN)) {
+            json.put("lowest_cluster_version", node.release().lowest())
+                    .put("highest_cluster_version", node.release().highest());
+        }
         node.number().ifPresent(number -> addWorkerFields(json, number, status.stats()));
         return json;
     }

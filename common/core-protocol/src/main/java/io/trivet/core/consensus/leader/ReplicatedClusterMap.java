@@ -8,6 +8,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,19 +25,21 @@ public final class ReplicatedClusterMap {
     private static final String MEDIA_TYPE = "application/x-trivet-map";
 
     private final Leader leader;
+    private final Release release;
 
-    private ReplicatedClusterMap(Leader leader) {
+    private ReplicatedClusterMap(Leader leader, Release release) {
         this.leader = leader;
+        this.release = release;
     }
 
     /** Starts an election. The voters must come from a chosen map or, during bootstrap, from the settings. */
     public static ReplicatedClusterMap prepare(
-            ReplicaEnvironment env, PartitionConfig mapVoters, BallotGenerator ballots) {
+            ReplicaEnvironment env, PartitionConfig mapVoters, BallotGenerator ballots, Release release) {
         Optional<Ballot> ballot = ballots.next(mapVoters);
         SharedLeaderResources lane = new SharedLeaderResources(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
         leader.prepare();
-        return new ReplicatedClusterMap(leader);
+        return new ReplicatedClusterMap(leader, release);
     }
 
     /** Succeeds when a quorum of the map voters has promised. */
@@ -51,20 +54,17 @@ public final class ReplicatedClusterMap {
 
     /** Proposes the result of {@code change} unless it is empty, and returns the map that is chosen afterwards. */
     public Future<Optional<ClusterMap>> update(Function<Optional<ClusterMap>, Optional<ClusterMap>> change) {
-        return leader.rewrite(
-                        KEY,
-                        row -> change.apply(row.map(ReplicatedClusterMap::decode))
-                                .map(ReplicatedClusterMap::encode))
-                .map(row -> row.map(ReplicatedClusterMap::decode));
+        return leader.rewrite(KEY, row -> change.apply(row.map(this::decode)).map(ReplicatedClusterMap::encode))
+                .map(row -> row.map(this::decode));
     }
 
     private static KeyState.Content encode(ClusterMap map) {
         return new KeyState.Content.Value(Bytes.of(ClusterMapCodec.encode(map)), MEDIA_TYPE);
     }
 
-    private static ClusterMap decode(Row row) {
+    private ClusterMap decode(Row row) {
         return ClusterMapCodec.decode(
-                ((KeyState.Content.Value) row.state().content()).bytes().array());
+                ((KeyState.Content.Value) row.state().content()).bytes().array(), release);
     }
 
     /** Switches to the voters of a newly chosen map. */

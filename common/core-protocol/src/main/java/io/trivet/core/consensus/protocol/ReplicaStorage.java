@@ -5,6 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -25,6 +26,9 @@ public interface ReplicaStorage {
 
     /** Applies the write atomically. The future completes when the write is durable. */
     Future<CommitResult> commit(Write write);
+
+    /** Stores the map and its cluster version. This counts as a commit, so no later commit becomes durable without it. */
+    Future<Void> saveMap(ClusterMap map);
 
     /** Reads the rows as of some moment after this call, so it sees all commits that have completed. */
     Future<List<Optional<Row>>> read(int partition, List<Bytes> keys);

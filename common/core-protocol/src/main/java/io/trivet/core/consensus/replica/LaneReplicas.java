@@ -14,6 +14,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,8 +129,12 @@ public final class LaneReplicas {
         if (closed || outdatedOrForeign) {
             return Future.succeededFuture();
         }
-        map = Optional.of(newer);
         List<Future<Void>> stored = new ArrayList<>();
+        if (newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.FIRST_CLUSTER_VERSION)) {
+            // The database must shut out older releases before it holds anything that they would overlook.
+            stored.add(storage.saveMap(newer));
+        }
+        map = Optional.of(newer);
         for (int partition = 0; partition < newer.partitions().size(); partition++) {
             if (belongsToLane.test(partition)) {
                 ClusterMap.Assignment assignment = newer.assignment(partition);

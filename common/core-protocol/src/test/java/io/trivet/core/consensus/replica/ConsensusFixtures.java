@@ -223,5 +223,10 @@ public final class ConsensusFixtures {
         public Future<Void> checkFence() {
             return later(storage.checkFence());
         }
+
+        @Override
+        public Future<Void> saveMap(ClusterMap map) {
+            return later(storage.saveMap(map));
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,11 @@ public final class InMemoryStorage implements ReplicaStorage {
     @Override
     public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
         return Future.succeededFuture(rows.list(partitions, prefix, after, limit, valueBytes));
+    }
+
+    @Override
+    public Future<Void> saveMap(ClusterMap map) {
+        return Future.succeededFuture();
     }
 
     @Override
