@@ -50,6 +50,12 @@ public interface TrivetAdmin {
     Future<JsonObject> rebalance();
 
     /**
+     * Raises the cluster version after all nodes were upgraded. You cannot return to the previous release afterwards.
+     * Until the nodes are ready, the call fails with the type {@code command-refused}.
+     */
+    Future<JsonObject> finalizeUpgrade();
+
+    /**
      * Continues after a lost quorum. This can lose data.
      *
      * @param confirm the cluster id; with null, the call fails with the type {@code not-confirmed}, and the

@@ -79,6 +79,11 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
+    public Future<JsonObject> finalizeUpgrade() {
+        return command(HttpMethod.POST, "/v1/upgrade/finalize", null);
+    }
+
+    @Override
     public Future<JsonObject> recover(List<String> lostWorkers, String confirm) {
         JsonObject body = JsonObject.of("lost", new JsonArray(lostWorkers), "confirm", confirm == null ? "" : confirm);
         return command(HttpMethod.POST, "/v1/recover", body.toBuffer());
