@@ -85,6 +85,12 @@ spec:
                   minimum: 1
                   maximum: 65536
                 paused: {description: "If true, the operator changes nothing, and only reports the status.", type: boolean}
+                finalizeUpgradeAfter:
+                  description: >-
+                    The operator finalizes an upgrade once all workers have been ready for this long. You cannot go
+                    back afterwards. The default is 24h. With "never", run "trivet upgrade finalize" yourself.
+                  type: string
+                  pattern: '^(never|[0-9]{1,5}[smh])$'
                 settings:
                   description: Settings for all nodes, as in docs/reference/settings.md. A change restarts one node at a time.
                   type: object

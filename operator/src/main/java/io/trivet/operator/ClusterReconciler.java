@@ -57,7 +57,7 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         Step step = StepPlanner.next(cluster, seen);
         try {
             new StepRunner(cluster, objects, workers, seen.pods()).run(step);
-            if (step == Step.DONE && !open) {
+            if (step.isDone() && !open) {
                 step = restore.advance(seen.report().orElseThrow(), () -> isEmpty(workers, seen));
             }
         } catch (TrivetException | KubernetesClientException | IllegalStateException refusal) {

@@ -51,7 +51,7 @@ final class StatusWriter {
             List<String> otherProblems,
             Optional<String> lastBackup,
             Optional<ClusterSites.Linked> linked) {
-        String working = step == Step.PAUSED ? "Unknown" : step == Step.DONE ? "False" : "True";
+        String working = step == Step.PAUSED ? "Unknown" : step.isDone() ? "False" : "True";
         List<String> problems = new ArrayList<>(problemsOf(seen, step));
         problems.addAll(otherProblems);
         Condition progressing = condition("Progressing", working, step.reason(), step.message());
@@ -68,7 +68,7 @@ final class StatusWriter {
                 cluster.labels("worker").entrySet().stream()
                         .map(Object::toString)
                         .collect(Collectors.joining(",")),
-                seen.report().map(ClusterReport::version).orElse(previous.version()),
+                seen.report().map(report -> report.releases().names()).orElse(previous.version()),
                 lastBackup.orElse(previous.lastBackup()),
                 problems.isEmpty() ? step.message() : problems.get(0),
                 conditions);

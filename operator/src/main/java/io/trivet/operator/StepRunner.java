@@ -20,6 +20,7 @@ record StepRunner(DesiredCluster cluster, ClusterObjects objects, WorkerCalls wo
             case DRAIN -> workers.any(pods, client -> client.admin().drain(number));
             case UNDRAIN -> workers.any(pods, client -> client.admin().undrain(number));
             case REMOVE -> workers.any(pods, client -> client.admin().remove(number));
+            case FINALIZE -> workers.any(pods, client -> client.admin().finalizeUpgrade());
             case LEAVE -> leave(pods.get(target), Leaving.FOR_REMOVAL);
             case SHRINK -> {
                 // Kubernetes keeps the claim until the pod is gone. In the other order, a kill could leave it behind.

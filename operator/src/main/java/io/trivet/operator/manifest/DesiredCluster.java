@@ -1,6 +1,7 @@
 package io.trivet.operator.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,13 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
 
     public boolean isPaused() {
         return spec.path("paused").asBoolean();
+    }
+
+    /** Returns how long all workers must run a new release before its finalization, or nothing for "never". */
+    public Optional<Duration> finalizeAfter() {
+        return Optional.of(text("/finalizeUpgradeAfter").orElse("24h"))
+                .filter(text -> !text.equals("never"))
+                .map(text -> Duration.parse("PT" + text));
     }
 
     public boolean usesHttps() {

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
  * @param current false if another node has a newer cluster map, in which more workers may exist
  * @param workers all workers in the cluster map that were not removed, the oldest first
  * @param outage says what has no quorum
- * @param version the releases of the live nodes
  */
 public record ClusterReport(
         String id,
@@ -22,7 +21,13 @@ public record ClusterReport(
         int underReplicated,
         int unavailable,
         Optional<String> outage,
-        String version) {
+        Releases releases) {
+
+    /**
+     * @param names those of the live nodes
+     * @param finalizable whether all nodes run a release that waits for its finalization
+     */
+    public record Releases(String names, boolean finalizable) {}
 
     /**
      * One database in the cluster map. A name occurs twice after a pod has got an empty disk.
@@ -64,11 +69,16 @@ public record ClusterReport(
                 Math.max(progress.getInteger("under_replicated"), Math.min(unlisted, json.getInteger("partitions"))),
                 progress.getInteger("unavailable"),
                 Optional.ofNullable(json.getString("unavailable_because")),
-                live.stream()
-                        .map(node -> node.getString("version"))
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(",")));
+                releases(live, json.getJsonObject("upgrade")));
+    }
+
+    private static Releases releases(List<JsonObject> live, JsonObject upgrade) {
+        String names = live.stream()
+                .map(node -> node.getString("version"))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(","));
+        return new Releases(names, upgrade != null && !upgrade.containsKey("obstacle"));
     }
 
     List<Worker> workersNamed(String name) {

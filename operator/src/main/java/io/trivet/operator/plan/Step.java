@@ -7,7 +7,7 @@ package io.trivet.operator.plan;
  * @param reason one word for the status and the event
  */
 public record Step(Action action, int target, String reason, String message) {
-    public static final Step DONE = new Step(Action.NONE, 0, "Done", "The cluster matches its spec.");
+    public static final Step DONE = done("The cluster matches its spec.");
     public static final Step PAUSED =
             new Step(Action.NONE, 0, "Paused", "The operator changes nothing, because spec.paused is true.");
 
@@ -16,6 +16,8 @@ public record Step(Action action, int target, String reason, String message) {
         WAIT,
         /** The target is the new number of pods. */
         GROW,
+        /** Ends an upgrade. It has no target. */
+        FINALIZE,
         /** The target of these three is a number in the cluster map. */
         DRAIN,
         UNDRAIN,
@@ -26,6 +28,14 @@ public record Step(Action action, int target, String reason, String message) {
         SHRINK,
         /** Deletes a pod. A ready pod must first agree to leave. */
         RESTART
+    }
+
+    static Step done(String message) {
+        return new Step(Action.NONE, 0, "Done", message);
+    }
+
+    public boolean isDone() {
+        return reason.equals(DONE.reason);
     }
 
     public static Step waiting(String reason, String message) {

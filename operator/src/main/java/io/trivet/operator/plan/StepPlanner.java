@@ -59,7 +59,16 @@ public final class StepPlanner {
                 .or(() -> restart(report, WorkerPod::isReady))
                 .or(() -> awaitPods(pod -> true))
                 .or(() -> awaitReplicas(report))
-                .orElse(Step.DONE);
+                .orElseGet(() -> report.releases().finalizable() ? finalizeUpgrade() : Step.DONE);
+    }
+
+    /** A worker that becomes unready starts the time again, because the new release may be the cause. */
+    private Step finalizeUpgrade() {
+        Optional<Duration> trial = cluster.finalizeAfter();
+        if (trial.isPresent() && pods.stream().allMatch(pod -> pod.isOlderThan(trial.get()))) {
+            return new Step(Action.FINALIZE, 0, "Finalizing", "Finalizing the upgrade.");
+        }
+        return Step.done("The upgrade is not finalized, so you can still go back. See spec.finalizeUpgradeAfter.");
     }
 
     /** Such a pod serves no client, and would block the correction of a wrong spec. A halted pod needs a person. */

@@ -64,6 +64,10 @@ final class StepPlannerTest {
             no restart with missing replicas    | 4 | 4 | p2=outdated missing                              | WAIT
             no restart during moves             | 4 | 4 | p2=outdated moving                               | WAIT
             no restart without an answer        | 4 | 4 | p2=outdated silent                               | WAIT
+            finalize after the trial            | 4 | 4 | upgraded                                         | FINALIZE
+            a restart prolongs the trial        | 4 | 4 | upgraded p2=young                                | NONE
+            leave the finalization to the user  | 4 | 4 | upgraded after=never                             | NONE
+            never finalize during a rollback    | 4 | 4 | upgraded controllers                             | WAIT
             replace a deleted claim             | 4 | 4 | p1=claim                                         | RESTART 1
             replace the disk of a halted node   | 4 | 4 | p1=claim+HALTED w1=down missing controllers      | RESTART 1
             never a disk that a quorum needs    | 4 | 4 | p1=claim+outdated+NOT_RUNNING w1=down outage     | WAIT
@@ -84,7 +88,10 @@ final class StepPlannerTest {
                 Optional.ofNullable(facts.get("controllers")),
                 facts.containsKey("fails"));
 
-        Step step = StepPlanner.next(TestResources.demo("{workers: {count: " + count + "}}"), seen);
+        Step step = StepPlanner.next(
+                TestResources.demo("{workers: {count: %d}, finalizeUpgradeAfter: %s}"
+                        .formatted(count, facts.getOrDefault("after", "1m"))),
+                seen);
 
         assertEquals(expected, step.action() + (expected.contains(" ") ? " " + step.target() : ""), step.message());
         assertEquals(Step.PAUSED, StepPlanner.next(TestResources.demo("{paused: true}"), seen));
@@ -102,7 +109,7 @@ final class StepPlannerTest {
                 """));
         assertEquals(3, report.underReplicated());
         assertFalse(report.current());
-        assertEquals("1,2", report.version());
+        assertEquals(new ClusterReport.Releases("1,2", false), report.releases());
     }
 
     private static WorkerPod pod(int ordinal, String text) {
@@ -140,7 +147,7 @@ final class StepPlannerTest {
                 facts.containsKey("missing") ? 1 : 0,
                 0,
                 Optional.ofNullable(facts.get("outage")),
-                "1");
+                new ClusterReport.Releases("1", facts.containsKey("upgraded")));
     }
 
     private static ClusterReport.Worker worker(int ordinal, int number, String facts) {
