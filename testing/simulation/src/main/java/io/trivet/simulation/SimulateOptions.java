@@ -53,6 +53,9 @@ final class SimulateOptions {
     @Option(names = "--sites", description = "Run linked sites instead of one cluster, and select their mutants.")
     boolean sites;
 
+    @Option(names = "--upgrades", description = "Add a rolling upgrade and a rollback, and select their mutants.")
+    boolean upgrades;
+
     @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
     private boolean quick;
 
@@ -89,6 +92,9 @@ final class SimulateOptions {
     }
 
     private List<Mutant> candidates() {
+        if (upgrades) {
+            return Mutants.upgrades();
+        }
         if (sites || transactions) {
             return sites ? Mutants.sites() : Mutants.transactions();
         }
@@ -96,12 +102,12 @@ final class SimulateOptions {
     }
 
     RunOptions runOptions() {
-        return new RunOptions(operations, watch, backups || transactions, transactions, sites, false, false);
+        return new RunOptions(operations, watch, backups || transactions, transactions, sites, upgrades, false, false);
     }
 
     String replayCommand(long seed) {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
         return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "")
-                + (transactions ? " --transactions" : "") + (sites ? " --sites" : "");
+                + (transactions ? " --transactions" : "") + (sites ? " --sites" : "") + (upgrades ? " --upgrades" : "");
     }
 }

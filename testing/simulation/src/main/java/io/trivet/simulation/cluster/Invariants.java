@@ -48,7 +48,7 @@ public final class Invariants {
     private final Map<Integer, Map<Integer, Ballot>> promises = new HashMap<>();
     private final Map<Integer, Map<Integer, PartitionConfig>> configsByWorker = new HashMap<>();
     private final Map<Integer, Set<Ballot>> elected = new HashMap<>();
-    private final Map<Long, ClusterMap> maps = new HashMap<>();
+    private final TreeMap<Long, ClusterMap> maps = new TreeMap<>();
     private BiFunction<Bytes, Row, Optional<String>> chosenRowCheck = (key, row) -> Optional.empty();
     private Optional<String> violation = Optional.empty();
 
@@ -284,12 +284,20 @@ public final class Invariants {
         }
     }
 
-    /** Each version of the cluster map is chosen only once. */
+    /** Each version of the cluster map is chosen only once, and the cluster version never falls. */
     void onMapChosen(ClusterMap map) {
         ClusterMap before = maps.putIfAbsent(map.version(), map);
         if (before != null && !before.equals(map)) {
             report("two cluster maps of version " + map.version() + ": " + before + " and " + map);
         }
+        Map.Entry<Long, ClusterMap> older = maps.lowerEntry(map.version());
+        if (older != null && older.getValue().clusterVersion() > map.clusterVersion()) {
+            report("the cluster version falls in the map of version " + map.version());
+        }
+    }
+
+    boolean isUpgradeFinalized() {
+        return !maps.isEmpty() && maps.lastEntry().getValue().clusterVersion() == UpgradeWorkload.NEXT.highest();
     }
 
     private static String name(int partition, Bytes key) {

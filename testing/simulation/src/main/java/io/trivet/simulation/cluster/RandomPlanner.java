@@ -139,7 +139,7 @@ final class RandomPlanner {
         return numbers[random.below(numbers.length)];
     }
 
-    private boolean isUp(int number) {
+    boolean isUp(int number) {
         LastHeartbeat heartbeat =
                 process.heartbeats().get(cluster.workers().get(number).identity());
         return heartbeat != null && process.time().nowMillis() - heartbeat.at() < DOWN_AFTER_MILLIS;

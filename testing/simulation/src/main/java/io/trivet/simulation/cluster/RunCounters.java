@@ -33,6 +33,8 @@ public final class RunCounters {
     public long plans;
     public long sessionMoves;
     public long homeWrites;
+    public long upgrades;
+    public long misfits;
 
     public void add(RunCounters other) {
         runs += other.runs;
@@ -66,6 +68,8 @@ public final class RunCounters {
         plans += other.plans;
         sessionMoves += other.sessionMoves;
         homeWrites += other.homeWrites;
+        upgrades += other.upgrades;
+        misfits += other.misfits;
     }
 
     @Override
@@ -85,6 +89,7 @@ public final class RunCounters {
                         ? ""
                         : ", rounds " + rounds + ", conflicts " + conflicts + ", plans " + plans + ", session moves "
                                 + sessionMoves + ", writes at a home " + homeWrites)
+                + (upgrades == 0 ? "" : ", finalized upgrades " + upgrades + ", refused nodes " + misfits)
                 + (backups == 0 ? "" : ", backups " + backups)
                 + (watchEvents == 0
                         ? ""

@@ -8,6 +8,7 @@ package io.trivet.simulation.cluster;
  * @param backedUp whether to add backups and restores, which also changes the history
  * @param transactions whether every second client runs transactions
  * @param sites whether to run linked sites, which have their own clients
+ * @param upgrades whether to upgrade the cluster and roll it back meanwhile
  */
 public record RunOptions(
         int operations,
@@ -15,31 +16,36 @@ public record RunOptions(
         boolean backedUp,
         boolean transactions,
         boolean sites,
+        boolean upgrades,
         boolean traced,
         boolean digested) {
-    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false, false, false);
+    public static final RunOptions DEFAULT = new RunOptions(200, false, false, false, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, backedUp, transactions, sites, traced, digested);
+        return new RunOptions(operations, true, backedUp, transactions, sites, upgrades, traced, digested);
     }
 
     public RunOptions withBackups() {
-        return new RunOptions(operations, watched, true, transactions, sites, traced, digested);
+        return new RunOptions(operations, watched, true, transactions, sites, upgrades, traced, digested);
     }
 
     public RunOptions withTransactions() {
-        return new RunOptions(operations, watched, backedUp, true, sites, traced, digested);
+        return new RunOptions(operations, watched, backedUp, true, sites, upgrades, traced, digested);
     }
 
     public RunOptions withSites() {
-        return new RunOptions(operations, watched, backedUp, transactions, true, traced, digested);
+        return new RunOptions(operations, watched, backedUp, transactions, true, upgrades, traced, digested);
+    }
+
+    public RunOptions withUpgrades() {
+        return new RunOptions(operations, watched, backedUp, transactions, sites, true, traced, digested);
     }
 
     public RunOptions withTrace() {
-        return new RunOptions(operations, watched, backedUp, transactions, sites, true, digested);
+        return new RunOptions(operations, watched, backedUp, transactions, sites, upgrades, true, digested);
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, backedUp, transactions, sites, traced, true);
+        return new RunOptions(operations, watched, backedUp, transactions, sites, upgrades, traced, true);
     }
 }

@@ -51,7 +51,7 @@ final class SimCluster {
     private final List<SimGateway> gateways = new ArrayList<>();
     private final SeededRandom latencyRandom;
     private long lastValue;
-    private int clientsDone;
+    private int runningClients;
     private boolean healed;
 
     SimCluster(
@@ -135,7 +135,9 @@ final class SimCluster {
         return promise.future();
     }
 
-    void sendHeartbeat(SimWorker from, DatabaseLineage lineage, Map<Integer, Ballot> leads, Optional<ClusterMap> map) {
+    void sendHeartbeat(
+            SimWorkerProcess sender, DatabaseLineage lineage, Map<Integer, Ballot> leads, Optional<ClusterMap> map) {
+        SimWorker from = sender.node();
         for (SimWorker other : workers) {
             if (other != from) {
                 network.sendAtMostOnce(
@@ -151,7 +153,7 @@ final class SimCluster {
             network.sendAtMostOnce(
                     from.number(),
                     controller.address(),
-                    () -> controller.deliver(process -> process.onHeartbeat(from, map)));
+                    () -> controller.deliver(process -> process.onHeartbeat(from, sender.release(), map)));
         }
         for (SimGateway gateway : gateways) {
             network.sendAtMostOnce(
@@ -241,12 +243,16 @@ final class SimCluster {
         return lastValue += 1_000;
     }
 
+    void clientStarted() {
+        runningClients++;
+    }
+
     void clientDone() {
-        clientsDone++;
+        runningClients--;
     }
 
     boolean areClientsDone() {
-        return clientsDone == profile.load().clients();
+        return runningClients == 0;
     }
 
     void heal() {

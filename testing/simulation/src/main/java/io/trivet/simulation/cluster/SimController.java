@@ -1,6 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import java.util.Optional;
@@ -11,6 +12,7 @@ final class SimController {
     private final SimCluster cluster;
     private final int address;
     private Optional<SimControllerProcess> process = Optional.empty();
+    private Release installed = UpgradeWorkload.PREVIOUS;
 
     SimController(SimCluster cluster, int address) {
         this.cluster = cluster;
@@ -21,6 +23,15 @@ final class SimController {
         SimScheduler time = new SimScheduler(cluster.time(), cluster.random().below(1_000), SimWallClock.exact());
         process = Optional.of(new SimControllerProcess(cluster, this, time));
         process.get().start();
+    }
+
+    /** The next process runs this release. */
+    void install(Release release) {
+        installed = release;
+    }
+
+    Release installed() {
+        return installed;
     }
 
     void kill() {

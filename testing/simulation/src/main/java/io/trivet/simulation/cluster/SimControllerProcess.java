@@ -6,18 +6,23 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.planning.UpgradePlanner;
+import io.trivet.core.planning.UpgradePlanner.LiveNode;
 import io.trivet.core.topology.BootstrapSafetyCheck;
 import io.trivet.core.topology.BootstrapSafetyCheck.DiscoveredWorker;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -27,6 +32,7 @@ final class SimControllerProcess {
     private final SimController node;
     private final SimScheduler time;
     private final int number;
+    private final Release release;
     private final BallotGenerator ballots;
     private final RandomPlanner planner;
     private final Map<UUID, LastHeartbeat> heartbeats = new TreeMap<>();
@@ -38,12 +44,13 @@ final class SimControllerProcess {
     /**
      * @param map the newest cluster map that the worker has seen
      */
-    record LastHeartbeat(SimWorker worker, long at, Optional<ClusterMap> map) {}
+    record LastHeartbeat(SimWorker worker, Release release, long at, Optional<ClusterMap> map) {}
 
     SimControllerProcess(SimCluster cluster, SimController node, SimScheduler time) {
         this.cluster = cluster;
         this.node = node;
         this.time = time;
+        this.release = node.installed();
         this.number = WorkerSet.CONTROLLER_BIT | cluster.random().below(WorkerSet.CONTROLLER_BIT);
         this.ballots = new BallotGenerator(number, Ballot.NONE);
         this.planner = new RandomPlanner(cluster, this);
@@ -53,17 +60,27 @@ final class SimControllerProcess {
         time.schedule(cluster.random().below(100), this::tick);
     }
 
-    void onHeartbeat(SimWorker worker, Optional<ClusterMap> known) {
-        heartbeats.put(worker.identity(), new LastHeartbeat(worker, time.nowMillis(), known));
+    void onHeartbeat(SimWorker worker, Release running, Optional<ClusterMap> known) {
+        heartbeats.put(worker.identity(), new LastHeartbeat(worker, running, time.nowMillis(), known));
         known.ifPresent(this::onMap);
     }
 
     void onMap(ClusterMap newer) {
-        if (map.map(ClusterMap::version).orElse(0L) < newer.version()) {
+        if (!release.fits(newer.clusterVersion())) {
+            exitAsMisfit();
+        } else if (map.map(ClusterMap::version).orElse(0L) < newer.version()) {
             map = Optional.of(newer);
             replicatedMap.ifPresent(present -> present.reconfigure(newer.mapVoters()));
         }
         publishedAt = time.nowMillis();
+    }
+
+    /** The operator then installs the next release. */
+    private void exitAsMisfit() {
+        cluster.counters().misfits++;
+        node.kill();
+        node.install(UpgradeWorkload.NEXT);
+        node.start();
     }
 
     void onSynced(int partition, int epoch) {
@@ -133,8 +150,16 @@ final class SimControllerProcess {
                 time,
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
-                new SimulationListener(cluster, node));
-        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
+                new SimulationListener(cluster, node) {
+                    /** A controller with the previous release must fail to read the finalized map. */
+                    @Override
+                    public void onInternalError(int partition, Throwable bug) {
+                        if (!String.valueOf(bug.getMessage()).contains("unknown cluster version")) {
+                            super.onInternalError(partition, bug);
+                        }
+                    }
+                });
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, release);
         replicatedMap = Optional.of(attempt);
         attempt.elected()
                 .compose(elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
@@ -169,6 +194,33 @@ final class SimControllerProcess {
                             done.result().ifPresent(this::onMapChosen);
                         }
                     });
+        }
+    }
+
+    /** Runs the operator's command, if this controller is active. A refusal changes nothing. */
+    void finalizeUpgrade() {
+        replicatedMap
+                .filter(active -> active.leader().isLeading())
+                .ifPresent(active -> active.update(known -> known.flatMap(this::finalized))
+                        .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen)));
+    }
+
+    private Optional<ClusterMap> finalized(ClusterMap known) {
+        List<LiveNode> live = new ArrayList<>(List.of(new LiveNode(node.toString(), OptionalInt.empty(), release)));
+        heartbeats.values().stream()
+                .filter(beat -> planner.isUp(beat.worker().number()))
+                .forEach(beat -> live.add(new LiveNode(
+                        beat.worker().toString(), OptionalInt.of(beat.worker().number()), beat.release())));
+        try {
+            ClusterMap next = new UpgradePlanner(known, live).finalizeUpgrade();
+            if (next != known
+                    && !known.workers().stream()
+                            .allMatch(worker -> cluster.worker(worker.number()).wasEverUpgraded())) {
+                cluster.invariants().report("a finalization shuts out a worker that never had the next release");
+            }
+            return next == known ? Optional.empty() : Optional.of(next);
+        } catch (AdminCommand.RefusedException refused) {
+            return Optional.empty();
         }
     }
 

@@ -176,6 +176,12 @@ final class SimLane implements StallDetectingStorage.Listener {
 
     void applyMap() {
         process.map().ifPresent(map -> replicas.ifPresent(open -> open.applyMap(map)));
+        boolean finalized = replicas.flatMap(LaneReplicas::map)
+                .filter(map -> map.clusterVersion() == UpgradeWorkload.NEXT.highest())
+                .isPresent();
+        if (finalized) {
+            store.transaction(database -> database.node().usesNewTable = true);
+        }
     }
 
     /** Stores the newest cluster map and the lineages of the other workers. */
@@ -187,7 +193,7 @@ final class SimLane implements StallDetectingStorage.Listener {
         Optional<ClusterMap> map = process.map();
         store.transaction(database -> {
                     database.node().seenLineages.putAll(seen);
-                    database.node().map = map;
+                    map.ifPresent(database.node()::save);
                     return true;
                 })
                 .onFailure(cause -> cluster.trace().add(() -> process.node() + " could not save its state"));

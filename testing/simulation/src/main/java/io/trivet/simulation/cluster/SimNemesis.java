@@ -20,6 +20,9 @@ final class SimNemesis {
     }
 
     void start() {
+        if (!cluster.profile().hasFaults()) {
+            return;
+        }
         cluster.time().schedule(random.below(2 * cluster.profile().faults().faultIntervalMillis()), this::injectFault);
         if (cluster.profile().faults().forcedElections()) {
             cluster.time().schedule(random.below(200), this::forceElections);

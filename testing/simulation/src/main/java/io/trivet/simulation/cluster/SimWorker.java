@@ -1,5 +1,6 @@
 package io.trivet.simulation.cluster;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.simulation.world.SimDatabase;
@@ -18,6 +19,8 @@ final class SimWorker {
     private final SimWallClock clock;
     private final List<SimDatabase.Snapshot> backups = new ArrayList<>();
     private Optional<SimWorkerProcess> process = Optional.empty();
+    private Release installed = UpgradeWorkload.PREVIOUS;
+    private boolean everUpgraded;
     private boolean retired;
     private boolean restored;
 
@@ -47,6 +50,20 @@ final class SimWorker {
         process = Optional.of(
                 new SimWorkerProcess(cluster, this, time, cluster.random().nextLong() | 1));
         process.get().start();
+    }
+
+    /** The next process runs this release. */
+    void install(Release release) {
+        installed = release;
+        everUpgraded |= release.equals(UpgradeWorkload.NEXT);
+    }
+
+    boolean wasEverUpgraded() {
+        return everUpgraded;
+    }
+
+    Release installed() {
+        return installed;
     }
 
     void kill() {

@@ -9,6 +9,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.fixture.SimScheduler;
@@ -30,6 +31,7 @@ final class SimWorkerProcess {
     private final SimWorker node;
     private final SimScheduler time;
     private final long session;
+    private final Release release;
     private final List<SimLane> lanes = new ArrayList<>();
     private final Map<UUID, DatabaseLineage> seenLineages = new TreeMap<>();
     private Optional<ClusterMap> map = Optional.empty();
@@ -42,6 +44,7 @@ final class SimWorkerProcess {
         this.node = node;
         this.time = time;
         this.session = session;
+        this.release = node.installed();
         for (int lane = 0; lane < cluster.profile().shape().lanes(); lane++) {
             lanes.add(new SimLane(cluster, this, lane));
         }
@@ -57,16 +60,22 @@ final class SimWorkerProcess {
      */
     private void runStartTransaction(SimLane first) {
         first.store()
-                .transaction(database -> {
+                .<Optional<DatabaseLineage>>transaction(database -> {
+                    if (!release.fits(database.node().clusterVersion)) {
+                        return Optional.empty();
+                    }
+                    if (database.node().usesNewTable && !release.equals(UpgradeWorkload.NEXT)) {
+                        cluster.invariants().report(node + " starts the previous release, which overlooks a table");
+                    }
                     lanes.forEach(lane -> database.raiseFence(lane.index()));
                     database.node().incarnation++;
                     database.node().nonce = session;
                     seenLineages.putAll(database.node().seenLineages);
                     map = database.node().map;
                     incarnation = database.node().incarnation;
-                    return database.lineage(session);
+                    return Optional.of(database.lineage(session));
                 })
-                .onSuccess(this::checkLineage)
+                .onSuccess(own -> own.ifPresentOrElse(this::checkLineage, this::exitAsMisfit))
                 .onFailure(cause -> time.schedule(20, this::start));
     }
 
@@ -154,7 +163,9 @@ final class SimWorkerProcess {
 
     void onMap(ClusterMap newer) {
         boolean sameCluster = map.isEmpty() || map.get().clusterId().equals(newer.clusterId());
-        if (sameCluster && map.map(ClusterMap::version).orElse(0L) < newer.version()) {
+        if (!release.fits(newer.clusterVersion())) {
+            exitAsMisfit();
+        } else if (sameCluster && map.map(ClusterMap::version).orElse(0L) < newer.version()) {
             map = Optional.of(newer);
             lanes.forEach(SimLane::applyMap);
         }
@@ -166,7 +177,7 @@ final class SimWorkerProcess {
         Map<Integer, Ballot> leads = new TreeMap<>();
         lanes.forEach(lane -> leads.putAll(lane.leads()));
         DatabaseLineage now = reportLineage();
-        cluster.sendHeartbeat(node, now, leads, map);
+        cluster.sendHeartbeat(this, now, leads, map);
     }
 
     /** Returns the lineage to send with a heartbeat or replica response, and remembers how far it went. */
@@ -215,6 +226,18 @@ final class SimWorkerProcess {
 
     SimWorker node() {
         return node;
+    }
+
+    Release release() {
+        return release;
+    }
+
+    /** The operator then installs the next release. */
+    private void exitAsMisfit() {
+        cluster.trace().add(() -> node + " does not fit the cluster");
+        cluster.counters().misfits++;
+        node.install(UpgradeWorkload.NEXT);
+        exit();
     }
 
     /** The machine starts a new process, unless another one is already running. */

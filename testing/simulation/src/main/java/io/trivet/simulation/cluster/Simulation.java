@@ -22,11 +22,15 @@ public final class Simulation {
     private final Optional<WatchWorkload> watchWorkload;
     private final SimCluster cluster;
     private final SimNemesis nemesis;
+    private final Optional<UpgradeWorkload> upgrade;
 
     private Simulation(long seed, RunOptions options) {
         this.seed = seed;
         this.random = new SeededRandom(seed);
         RunProfile drawn = RunProfile.of(random, options.operations());
+        if (options.upgrades() && random.oneIn(3)) {
+            drawn = drawn.withoutFaults();
+        }
         this.profile = options.watched() && drawn.canCheckExpiry() ? drawn.withRareSweeps() : drawn;
         SeededRandom world = random.fork();
         this.watchWorkload =
@@ -35,6 +39,7 @@ public final class Simulation {
                 options.backedUp() ? Optional.of(new BackupWorkload(new SeededRandom(-seed))) : Optional.empty();
         this.cluster = new SimCluster(SimWorld.of(options), world, profile, options, watchWorkload, backups);
         this.nemesis = new SimNemesis(cluster, random.fork());
+        this.upgrade = options.upgrades() ? Optional.of(new UpgradeWorkload(cluster, random.fork())) : Optional.empty();
     }
 
     public static RunResult run(long seed, RunOptions options) {
@@ -80,8 +85,20 @@ public final class Simulation {
         }
         watchWorkload.ifPresent(present -> present.start(cluster));
         cluster.backupWorkload().ifPresent(present -> present.start(cluster));
+        upgrade.ifPresent(UpgradeWorkload::start);
+        do {
+            runClients();
+        } while (cluster.areClientsDone()
+                && !upgrade.map(UpgradeWorkload::isDone).orElse(true));
+        nemesis.stop();
+        runUntil(cluster.time().now() + SETTLE_MILLIS, () -> false);
+        return checkResult();
+    }
+
+    private void runClients() {
         int clients = profile.load().clients();
         for (int i = 0; i < clients; i++) {
+            cluster.clientStarted();
             int operations = profile.load().operations() / clients;
             if (cluster.transactions().isPresent() && i % 2 == 0) {
                 // A transaction is as much work as several single operations.
@@ -91,10 +108,12 @@ public final class Simulation {
             }
         }
         runUntil(MAX_RUN_MILLIS, cluster::areClientsDone);
-        nemesis.stop();
-        runUntil(cluster.time().now() + SETTLE_MILLIS, () -> false);
+    }
+
+    private Optional<String> checkResult() {
         return cluster.invariants()
                 .violation()
+                .or(this::checkNoRequestFailed)
                 .or(this::checkIntentsEnd)
                 .or(this::checkKeysReadable)
                 .or(this::checkWatchersConverge)
@@ -120,6 +139,13 @@ public final class Simulation {
             convergence.electMissingLeaders();
             return done.getAsBoolean();
         });
+    }
+
+    private Optional<String> checkNoRequestFailed() {
+        long failed = cluster.counters().failed + cluster.counters().unknown;
+        return profile.hasFaults() || failed == 0
+                ? Optional.empty()
+                : Optional.of(failed + " requests have failed in a run without faults");
     }
 
     /** This check comes before the final reads, because a read would make a leader notice a forgotten intent. */

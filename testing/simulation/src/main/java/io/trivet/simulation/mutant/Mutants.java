@@ -37,6 +37,11 @@ public final class Mutants {
         return SiteMutants.ALL;
     }
 
+    /** Returns the mutants that only runs with upgrades can catch. */
+    public static List<Mutant> upgrades() {
+        return UpgradeMutants.ALL;
+    }
+
     public static Mutant named(String name) {
         return all().filter(mutant -> mutant.name().equals(name))
                 .findAny()
@@ -44,6 +49,7 @@ public final class Mutants {
     }
 
     static Stream<Mutant> all() {
-        return Stream.of(protocol(), watch(), backup(), transactions(), sites()).flatMap(List::stream);
+        return Stream.of(protocol(), watch(), backup(), transactions(), sites(), upgrades())
+                .flatMap(List::stream);
     }
 }

@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,11 @@ final class ScriptedDatabase {
         @Override
         public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
             return fenced(() -> rows.list(partitions, prefix, after, limit, valueBytes));
+        }
+
+        @Override
+        public Future<Void> saveMap(ClusterMap map) {
+            return fenced(() -> null);
         }
 
         @Override

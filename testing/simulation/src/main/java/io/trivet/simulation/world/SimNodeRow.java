@@ -19,8 +19,19 @@ public final class SimNodeRow {
     /** The newest cluster map seen. */
     public Optional<ClusterMap> map = Optional.empty();
 
+    /** The highest cluster version of all saved maps. */
+    public int clusterVersion;
+
+    /** Stands for a table of the next release, which only that release understands. */
+    public boolean usesNewTable;
+
     public SimNodeRow(UUID identity) {
         this.identity = identity;
+    }
+
+    public void save(ClusterMap newest) {
+        map = Optional.of(newest);
+        clusterVersion = Math.max(clusterVersion, newest.clusterVersion());
     }
 
     SimNodeRow copy() {
@@ -30,6 +41,8 @@ public final class SimNodeRow {
         copy.nonce = nonce;
         copy.seenLineages.putAll(seenLineages);
         copy.map = map;
+        copy.clusterVersion = clusterVersion;
+        copy.usesNewTable = usesNewTable;
         return copy;
     }
 }

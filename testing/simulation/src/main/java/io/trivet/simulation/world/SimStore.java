@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.world.SimStoreOptions.Flaw;
 import io.vertx.core.Future;
@@ -106,6 +107,14 @@ public final class SimStore implements ReplicaStorage {
     @Override
     public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
         return query(partitions.get(0), database -> database.rows().list(partitions, prefix, after, limit, valueBytes));
+    }
+
+    @Override
+    public Future<Void> saveMap(ClusterMap map) {
+        return transaction(database -> {
+            database.node().save(map);
+            return null;
+        });
     }
 
     @Override

@@ -35,6 +35,10 @@ public final class TestHttpClient implements AutoCloseable {
         public static Request get(String path) {
             return new Request(HttpMethod.GET, path, Map.of(), "");
         }
+
+        public static Request post(String path) {
+            return new Request(HttpMethod.POST, path, Map.of(), "");
+        }
     }
 
     public record Answer(int status, Optional<String> etag, Optional<Long> version, String content) {

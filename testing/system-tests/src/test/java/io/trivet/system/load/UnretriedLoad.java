@@ -157,10 +157,8 @@ public final class UnretriedLoad {
 
         private Future<String> send(HttpClientConnection connection, HttpMethod method, String body) {
             long startNanos = System.nanoTime();
-            RequestOptions options = new RequestOptions()
-                    .setMethod(method)
-                    .setURI("/v1/kv/" + key)
-                    .putHeader("Authorization", access.authorization().orElseThrow());
+            RequestOptions options = new RequestOptions().setMethod(method).setURI("/v1/kv/" + key);
+            access.authorization().ifPresent(token -> options.putHeader("Authorization", token));
             return connection
                     .request(options)
                     .compose(request -> request.send(body))

@@ -1,0 +1,80 @@
+package io.trivet.simulation.mutant;
+
+import static io.trivet.simulation.mutant.SourcePatch.in;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Turns an installation into a made-up later release, for the tests of upgrades. That release has a new table and a new
+ * column. From cluster version 2 on, it fills the table, and adds a field to each row and to the cluster map.
+ */
+public final class NextRelease {
+    public static final String NAME = "99.0.0";
+    public static final String NEW_TABLE = "notes";
+
+    private static final SourcePatch PATCH = in("Release")
+            .replace("Release.class.getPackage().getImplementationVersion()", '"' + NAME + '"')
+            .replace(", 1, 1)", ", 1, 2)")
+            .andIn("DatabaseSchema")
+            .insertAfter(
+                    "script(\"schema.sql\")",
+                    ", \"create table " + NEW_TABLE + " (version int primary key);"
+                            + " alter table rows add column origin text not null default '';\"")
+            .andIn("SaveClusterStateStatement")
+            .insertAfter(
+                    "Fence.WRITE_GUARD +",
+                    "\", t as (insert into " + NEW_TABLE + " select $10::int from f where $10::int > 1"
+                            + " on conflict do nothing)\" +")
+            .andIn("ClusterMapCodec")
+            .insertAfter(
+                    "out.writeVarint(header.clusterVersion());",
+                    "if (header.clusterVersion() > 1) out.writeString(\"new field\");")
+            .insertBefore("return new ClusterMap.Header(", "if (clusterVersion > 1) in.readString();")
+            .andIn("LaneReplicas")
+            .insertAfter(
+                    "map = Optional.of(newer);",
+                    "if (newer.clusterVersion() > 1) io.trivet.core.data.RowCodec.next = true;")
+            .andIn("RowCodec")
+            .insertBefore("private RowCodec()", "public static volatile boolean next;")
+            .insertAfter(
+                    "public static void write(ByteWriter out, Row row) {",
+                    "if (next) { out.writeByte(64); out.writeString(\"new field\"); }")
+            .replace(
+                    "return read(in, in.readByte(ROW_FLAGS | HAS_TRANSACTIONS));",
+                    "int flags = in.readByte(64); if (flags == 64) { in.readString(); return read(in); }"
+                            + " return read(in, flags);");
+
+    private NextRelease() {}
+
+    /** Takes the directory with the jars. They must also be on the class path. */
+    public static void main(String[] arguments) throws IOException {
+        patch(Path.of(arguments[0]));
+    }
+
+    /** Replaces the changed classes in the jars of this directory. */
+    public static void patch(Path lib) throws IOException {
+        Map<String, byte[]> classes = PATCH.compile();
+        List<Path> jars;
+        try (Stream<Path> files = Files.list(lib)) {
+            jars = files.filter(file -> file.getFileName().toString().matches("trivet.*\\.jar"))
+                    .toList();
+        }
+        for (Path jar : jars) {
+            try (FileSystem content = FileSystems.newFileSystem(jar)) {
+                for (Map.Entry<String, byte[]> patched : classes.entrySet()) {
+                    Path file = content.getPath(patched.getKey().replace('.', '/') + ".class");
+                    if (Files.exists(file)) {
+                        Files.write(file, patched.getValue());
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.trivet.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.simulation.cluster.RunCounters;
+import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.cluster.RunResult;
+import io.trivet.simulation.cluster.Simulation;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests that upgrades and rollbacks keep all guarantees, and that the runs reach the cases that matter. */
+final class UpgradeSimulationIT {
+    private static final int SEEDS = 20;
+
+    @Test
+    void upgradesKeepAllGuarantees() {
+        RunCounters total = new RunCounters();
+        for (long seed = 0; seed < SEEDS; seed++) {
+            RunResult result = Simulation.run(seed, RunOptions.DEFAULT.withUpgrades());
+            assertEquals(Optional.empty(), result.violation(), "seed " + seed);
+            total.add(result.counters());
+        }
+        assertTrue(total.upgrades > SEEDS / 2 && total.misfits > SEEDS / 2, total::toString);
+    }
+}

@@ -1,0 +1,47 @@
+package io.trivet.system.cluster;
+
+import io.trivet.fixture.TestRun;
+import io.trivet.simulation.mutant.NextRelease;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One build of Trivet, which can start the nodes of a local cluster. */
+public record Installation(Path directory) {
+    public static final Installation CURRENT = new Installation(TestRun.INSTALLATION);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** Copies the current build into the directory, and turns it into the {@link NextRelease}. */
+    public static Installation next(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(CURRENT.directory)) {
+            for (Path file : files.toList()) {
+                Path copy = directory.resolve(CURRENT.directory.relativize(file));
+                Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        NextRelease.patch(directory.resolve("lib"));
+        return new Installation(directory);
+    }
+
+    /** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
+    public void restart(LocalTestCluster cluster, String node) {
+        ProcessFaults.process(cluster.data().resolve(node)).ifPresent(process -> process.stop(TIMEOUT));
+        new LocalCliDriver(List.of(command(), "local"), cluster.data()).run("start", node);
+    }
+
+    /** Runs {@code trivet} against this node, and fails with its output unless it succeeds. */
+    public String trivet(NodeUnderTest node, String... arguments) {
+        return new HostShell(Map.of("TRIVET_URL", "http://127.0.0.1:" + node.port()), TIMEOUT)
+                .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList());
+    }
+
+    private String command() {
+        return directory.resolve("bin/trivet").toString();
+    }
+}
