@@ -4,8 +4,10 @@ import io.trivet.core.topology.ClusterMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The plan that an operator wants at one site. It takes effect once all its sites have the same proposal.
@@ -31,6 +33,31 @@ public record SiteProposal(
         Map<String, String> clusters = new TreeMap<>();
         urls.keySet().forEach(site -> clusters.put(site, site.equals(self) ? cluster : site));
         plan.next(clusters, homes);
+    }
+
+    /** Returns the prefixes that this cluster does not share under the plan. Its keys there count as new writes. */
+    public Set<String> prefixesNewTo(SitePlan plan) {
+        Set<String> added = new TreeSet<>(homes.keySet());
+        plan.siteOf(cluster).ifPresent(site -> added.removeAll(plan.homes().keySet()));
+        return added;
+    }
+
+    /**
+     * Throws an {@link IllegalArgumentException} with a reason for the operator, unless this site may bring the keys
+     * that it has in a new prefix. Only the operator knows whether they are old copies from a backup (L10).
+     */
+    public void checkExistingKeys(String prefix, boolean keepKeys) {
+        String found = "This site has keys in the prefix '" + prefix + "'";
+        homes.get(prefix)
+                .ifPresent(home -> SitePlan.require(
+                        home.equals(self),
+                        found + ", whose home is " + home + ". Nothing was changed."
+                                + " Delete them here. Only the home may bring keys."));
+        SitePlan.require(
+                keepKeys,
+                found + ". Nothing was changed. To copy them to all sites, use --keep-keys (keep_keys=true)."
+                        + " If they are old copies, such as from a backup, delete them instead:"
+                        + " they would bring deleted keys back.");
     }
 
     public boolean agreesWith(SiteProposal other) {

@@ -11,8 +11,6 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.Future;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Refuses a proposal that would turn this site's existing keys into wrong values elsewhere. */
 final class ExistingKeyCheck {
@@ -36,11 +34,8 @@ final class ExistingKeyCheck {
 
     /** Checks the prefixes that this cluster does not share yet. */
     Future<Void> run(SitePlan plan) {
-        Set<String> added = new TreeSet<>(proposal.homes().keySet());
-        plan.siteOf(proposal.cluster())
-                .ifPresent(self -> added.removeAll(plan.homes().keySet()));
         return FutureSequence.forEach(
-                added,
+                proposal.prefixesNewTo(plan),
                 prefix -> FutureSequence.repeat(
                         Bytes.EMPTY,
                         after -> listing.page(new KeyListing.Query(
@@ -58,18 +53,12 @@ final class ExistingKeyCheck {
         if (page.items().isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> home = proposal.homes().get(prefix);
-        String found = "This site has keys in the prefix '" + prefix + "'";
-        if (home.isPresent() && !home.get().equals(proposal.self())) {
-            throw refusal(found + ", whose home is " + home.get(), "Delete them here. Only the home may bring keys.");
+        try {
+            proposal.checkExistingKeys(prefix, keepKeys);
+        } catch (IllegalArgumentException refused) {
+            throw new ProblemException(ProblemType.PLAN_REFUSED, refused.getMessage());
         }
-        if (!keepKeys) {
-            throw refusal(
-                    found,
-                    "To copy them to all sites, use --keep-keys (keep_keys=true). If they are old copies,"
-                            + " such as from a backup, delete them instead: they would bring deleted keys back.");
-        }
-        if (home.isPresent()) {
+        if (proposal.homes().get(prefix).isPresent()) {
             return Optional.empty();
         }
         for (KeyListing.Item item : page.items()) {
@@ -81,7 +70,9 @@ final class ExistingKeyCheck {
             }
         }
         if (scheduler.nowMillis() > deadline) {
-            throw refusal(found + ", too many to check their sizes in time", "Share longer prefixes one at a time.");
+            throw refusal(
+                    "The prefix '" + prefix + "' has too many keys to check their sizes in time",
+                    "Share longer prefixes one at a time.");
         }
         return Optional.of(page.items().get(page.items().size() - 1).key()).filter(last -> page.more());
     }

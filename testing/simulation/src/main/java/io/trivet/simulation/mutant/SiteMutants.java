@@ -116,6 +116,18 @@ final class SiteMutants {
                                     "known = siteOf(cluster)",
                                     "known = sites.keySet().stream().filter(id -> id.name().equals(name)).findAny()")),
             Mutant.of(
+                    "L10: a restored site keeps its rows",
+                    Scenario.RESTORED_WITH_SHARED_KEYS,
+                    in("SiteProposal").replace("require(keepKeys,", "require(true,")),
+            Mutant.of(
+                    "L10: a removed site returns with its rows",
+                    Scenario.REMOVED_SITE_RETURNS,
+                    in("PlanAgreement").replace("!interrupted", "true")),
+            Mutant.of(
+                    "L10: a site that has gone on alone keeps its id",
+                    Scenario.REMOVED_SITE_HAS_NEWEST_PLAN,
+                    in("PlanAgreement").replace("remaining(newest, offers)", "newest.sites()")),
+            Mutant.of(
                     "L11: a new home writes at once",
                     in("SharedKey").remove("&& partition.homeUpTo() >= prefix.homeSince()")),
             Mutant.of(

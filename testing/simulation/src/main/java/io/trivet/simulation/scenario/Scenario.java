@@ -41,7 +41,10 @@ public enum Scenario {
     COMMITTED_INTENT_IN_ROUND(SiteScenarios::committedIntent),
     FEED_OF_UNVERIFIED_LEADER(SiteScenarios::unverifiedLeader),
     LATE_PAGE(() -> SiteScenarios.latePage(false)),
-    PAGE_OF_PREVIOUS_PLAN(() -> SiteScenarios.latePage(true));
+    PAGE_OF_PREVIOUS_PLAN(() -> SiteScenarios.latePage(true)),
+    RESTORED_WITH_SHARED_KEYS(RejoinScenarios::restoredWithSharedKeys),
+    REMOVED_SITE_RETURNS(RejoinScenarios::removedSiteReturns),
+    REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan);
 
     private final Supplier<Optional<String>> script;
 

@@ -34,7 +34,7 @@ final class SiteScenarios {
     private static final SitePlan PLAN = SitePlan.NONE.next(CLUSTERS, Map.of("k", Optional.of("here")));
     private static final SiteId HERE = new SiteId("here", 1);
     private static final SiteId THERE = new SiteId("there", 1);
-    private static final LinkSettings SETTINGS = new LinkSettings(100, 1_000, 1_000, 1_000, 100, 100_000);
+    static final LinkSettings SETTINGS = new LinkSettings(100, 1_000, 1_000, 1_000, 100, 100_000);
 
     private final ScriptedCluster cluster = new ScriptedCluster();
     private final ScriptedWorker leader = cluster.worker(A);

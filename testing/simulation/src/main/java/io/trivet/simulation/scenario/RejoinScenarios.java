@@ -1,0 +1,153 @@
+package io.trivet.simulation.scenario;
+
+import static io.trivet.simulation.scenario.ScriptedCluster.A;
+
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.link.FeedCursor;
+import io.trivet.core.link.FeedPage;
+import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LaneFeeds;
+import io.trivet.core.sites.PlanAgreement;
+import io.trivet.core.sites.PulledRow;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.SiteProposal;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Schedules in which a site returns with an old copy of a key that the other site has deleted and purged (L10). The
+ * script plays the operators, the controllers and the links of both sites.
+ */
+final class RejoinScenarios {
+    private static final String KEY = "k";
+
+    private final Site eu = new Site("eu", "1");
+    private final Site us = new Site("us", "2");
+
+    private RejoinScenarios() {
+        propose(List.of(eu, us), KEY);
+        eu.agree(eu, us);
+        us.agree(eu, us);
+        us.execute(new Operation.Action.Put(Bytes.utf8("old"), "", Operation.Action.NO_TTL));
+        eu.pull(us);
+    }
+
+    /** The site us is lost. Its operator restores a backup, and forgets to leave out the shared prefix. */
+    static Optional<String> restoredWithSharedKeys() {
+        RejoinScenarios sites = new RejoinScenarios();
+        sites.removeUsAndPurge();
+        Site restored = new Site("us", "3");
+        restored.execute(new Operation.Action.Put(Bytes.utf8("old"), "", Operation.Action.NO_TTL));
+        return sites.rejoin(restored, KEY);
+    }
+
+    /** The removed site has kept running with its old plan, and is added again. */
+    static Optional<String> removedSiteReturns() {
+        RejoinScenarios sites = new RejoinScenarios();
+        sites.removeUsAndPurge();
+        return sites.rejoin(sites.us, KEY);
+    }
+
+    /** The site eu misses two plans before it removes us. So the newest plan still lists both with their old ids. */
+    static Optional<String> removedSiteHasNewestPlan() {
+        RejoinScenarios sites = new RejoinScenarios();
+        for (String added : List.of("a", "b")) {
+            propose(List.of(sites.eu, sites.us), KEY, added);
+            sites.us.agree(sites.eu, sites.us);
+        }
+        sites.removeUsAndPurge();
+        return sites.rejoin(sites.us, KEY, "b");
+    }
+
+    private void removeUsAndPurge() {
+        propose(List.of(eu), KEY);
+        eu.agree(eu);
+        eu.execute(new Operation.Action.Delete());
+        eu.cluster.run(eu.cluster.settings().times().retention().purgeGraceMillis() + 1_000);
+    }
+
+    private Optional<String> rejoin(Site returning, String... prefixes) {
+        try {
+            propose(List.of(eu, returning), prefixes);
+            eu.agree(eu, returning);
+            returning.agree(eu, returning);
+        } catch (IllegalArgumentException refused) {
+            return Optional.empty();
+        }
+        // A new id or a new prefix resets the link's cursors.
+        eu.pull(returning);
+        return eu.hasKey() ? Optional.of("a purged value came back") : Optional.empty();
+    }
+
+    private static void propose(List<Site> sites, String... prefixes) {
+        SortedMap<String, List<String>> urls = new TreeMap<>();
+        sites.forEach(site -> urls.put(site.name, List.of()));
+        SortedMap<String, Optional<String>> homes = new TreeMap<>();
+        List.of(prefixes).forEach(prefix -> homes.put(prefix, Optional.empty()));
+        sites.forEach(site -> site.store(new SiteProposal(site.name, site.identity, urls, homes)));
+    }
+
+    private static final class Site {
+        private final String name;
+        private final String identity;
+        private final ScriptedCluster cluster = new ScriptedCluster();
+        private final ScriptedWorker leader = cluster.worker(A);
+        private final LaneFeeds feeds = new LaneFeeds(() -> Optional.of(leader.replica()), SiteScenarios.SETTINGS);
+        private SitePlan plan = SitePlan.NONE;
+        private SiteProposal proposal = SiteProposal.NONE;
+
+        Site(String name, String identity) {
+            this.name = name;
+            this.identity = identity;
+            cluster.lead(A);
+        }
+
+        void store(SiteProposal wanted) {
+            if (wanted.prefixesNewTo(plan).contains(KEY) && hasKey()) {
+                wanted.checkExistingKeys(KEY, false);
+            }
+            proposal = wanted;
+        }
+
+        void agree(Site... sites) {
+            SortedMap<String, SiteOffer> offers = new TreeMap<>();
+            List.of(sites).forEach(site -> offers.put(site.name, new SiteOffer(site.plan, site.proposal)));
+            plan = PlanAgreement.agree(proposal, offers);
+            await(feeds.handle(new FeedRequest.Install(0, plan, id())));
+        }
+
+        void pull(Site source) {
+            FeedPage page = source.await(source.feeds.handle(new FeedRequest.Read(0, plan.hash(), FeedCursor.START)));
+            page.rows().values().forEach(row -> execute(new PulledRow(plan.hash(), source.id(), 1, row).toAction()));
+        }
+
+        boolean hasKey() {
+            return ((OperationOutcome.Found) await(leader.get(KEY)).outcome())
+                    .row()
+                    .isPresent();
+        }
+
+        void execute(Operation.Action action) {
+            await(leader.execute(0, KEY, action));
+        }
+
+        private SiteId id() {
+            return plan.siteOf(identity).orElseThrow();
+        }
+
+        private <T> T await(Future<T> step) {
+            cluster.run(50);
+            if (!step.succeeded()) {
+                throw new IllegalStateException("A step has not succeeded at the site " + name, step.cause());
+            }
+            return step.result();
+        }
+    }
+}
