@@ -147,7 +147,7 @@ final class ApiRoutes {
                 POST,
                 "/v1/batch",
                 settings.sizes().batch(),
-                new BatchEndpoint(service, parser, backend.cluster()),
+                new BatchEndpoint(service, parser, backend.cluster(), homes),
                 "timeout");
         data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);

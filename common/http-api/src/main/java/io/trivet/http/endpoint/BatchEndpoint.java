@@ -16,6 +16,7 @@ import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.OperationParser.ParsedOperation;
 import io.trivet.http.service.ResultJson;
+import io.trivet.http.site.HomeAdvice;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpHeaders;
@@ -47,9 +48,11 @@ public final class BatchEndpoint implements Endpoint {
     private final KeyValueService service;
     private final JsonParserThread parser;
     private final ClusterInfo cluster;
+    private final HomeAdvice homes;
     private final BatchWindow window = new BatchWindow();
 
-    public BatchEndpoint(KeyValueService service, JsonParserThread parser, ClusterInfo cluster) {
+    public BatchEndpoint(KeyValueService service, JsonParserThread parser, ClusterInfo cluster, HomeAdvice homes) {
+        this.homes = homes;
         this.cluster = cluster;
         this.parser = parser;
         this.service = service;
@@ -76,7 +79,8 @@ public final class BatchEndpoint implements Endpoint {
         Caller caller = request.caller();
         Optional<RequestAudit> audit = request.audit();
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
-                .compose(items -> window.share(new Execution(service, caller, audit, items, pacer, ticket)::start));
+                .compose(items ->
+                        window.share(new Execution(service, homes, caller, audit, items, pacer, ticket)::start));
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */
@@ -88,6 +92,7 @@ public final class BatchEndpoint implements Endpoint {
         private static final int BYTES_PER_READ = 1 << 10;
 
         private final KeyValueService service;
+        private final HomeAdvice homes;
         private final Caller caller;
         private final Optional<RequestAudit> batchAudit;
         private final List<ParsedOperation> items;
@@ -102,12 +107,14 @@ public final class BatchEndpoint implements Endpoint {
 
         Execution(
                 KeyValueService service,
+                HomeAdvice homes,
                 Caller caller,
                 Optional<RequestAudit> batchAudit,
                 List<ParsedOperation> items,
                 BatchPacer pacer,
                 RequestMemory.Ticket ticket) {
             this.service = service;
+            this.homes = homes;
             this.caller = caller;
             this.batchAudit = batchAudit;
             this.items = items;
@@ -194,10 +201,12 @@ public final class BatchEndpoint implements Endpoint {
                         .map(stored -> results.ofRead(item.key(), stored));
             }
             WriteOptions options = new WriteOptions(caller, audit, item.condition(), millis, item.id());
-            return service.write(item.key(), item.action(), options).map(receipt -> {
-                audit.ifPresent(write -> write.succeed(ResultJson.statusOf(receipt.reply())));
-                return BatchResults.encode(item.key(), results.ofWrite(item.action(), receipt));
-            });
+            return service.write(item.key(), item.action(), options)
+                    .recover(cause -> homes.advise(cause, item.key()))
+                    .map(receipt -> {
+                        audit.ifPresent(write -> write.succeed(ResultJson.statusOf(receipt.reply())));
+                        return BatchResults.encode(item.key(), results.ofWrite(item.action(), receipt));
+                    });
         }
 
         /** A write with an unknown outcome may still take effect, and would then be applied out of order. */

@@ -1,5 +1,6 @@
 package io.trivet.http.site;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SiteOffer;
@@ -15,6 +16,8 @@ import io.vertx.core.json.JsonArray;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Tells a client where to send a write that this site has declined. The leader's answer does not name the home. */
 public final class HomeAdvice {
@@ -34,21 +37,32 @@ public final class HomeAdvice {
 
     /** Always fails, and leaves other failures unchanged. */
     public <T> Future<T> advise(Throwable cause, Caller caller) {
+        return advise(
+                cause,
+                () -> caller.checks().stream()
+                        .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
+                        .map(Caller.KeyCheck::key));
+    }
+
+    /** Gives the advice for one operation of a batch, whose other keys may have other homes. */
+    public <T> Future<T> advise(Throwable cause, Bytes key) {
+        return advise(cause, () -> Stream.of(key));
+    }
+
+    private <T> Future<T> advise(Throwable cause, Supplier<Stream<Bytes>> writtenKeys) {
         if (!ProblemException.hasType(cause, ProblemType.NOT_AT_HOME)) {
             return Future.failedFuture(cause);
         }
         ProblemException declined = (ProblemException) cause;
         return records.offer()
-                .map(stored -> explain(declined, caller, stored.value()))
+                .map(stored -> explain(declined, writtenKeys.get(), stored.value()))
                 .otherwise(declined)
                 .compose(Future::failedFuture);
     }
 
-    private static ProblemException explain(ProblemException declined, Caller caller, SiteOffer offer) {
+    private static ProblemException explain(ProblemException declined, Stream<Bytes> keys, SiteOffer offer) {
         Optional<String> self = Optional.of(offer.proposal().self());
-        return caller.checks().stream()
-                .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
-                .flatMap(check -> offer.plan().prefixOf(check.key()).stream())
+        return keys.flatMap(key -> offer.plan().prefixOf(key).stream())
                 .filter(prefix -> !prefix.home().map(SiteId::name).equals(self))
                 .min(Comparator.comparing(prefix -> prefix.home().isEmpty()))
                 .map(prefix -> explain(declined, prefix, offer.proposal()))
