@@ -11,8 +11,8 @@ import picocli.CommandLine.Command;
 @Command(
         description = {
             "Checks the cluster, and says what to fix.",
-            "It covers nodes, partitions, the network, clocks, versions, zones and PostgreSQL, and changes nothing."
-                    + " The exit code is 8 if it finds a problem, and 0 if it finds only warnings."
+            "It covers nodes, partitions, the network, clocks, versions, zones, PostgreSQL and linked sites."
+                    + " It changes nothing. The exit code is 8 if it finds a problem, and 0 if it finds only warnings."
         },
         footer = {
             "  trivet doctor",

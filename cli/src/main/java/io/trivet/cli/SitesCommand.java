@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,6 +40,17 @@ final class SitesCommand extends ClientCommand {
             printLinks(status);
         }
         return 0;
+    }
+
+    /** Returns one line for {@code trivet status}, or empty if the cluster is not linked. */
+    static Optional<String> summary(JsonObject status) {
+        if (hasState(status, "none")) {
+            return Optional.empty();
+        }
+        return Optional.of(StatusCommands.objects(status, "links")
+                .map(link ->
+                        "; %s %s, lag %s".formatted(link.getString("site"), stateOf(link), lag(link.getLong("lag_ms"))))
+                .collect(Collectors.joining("", "plan " + stateOf(status), "")));
     }
 
     private static boolean hasState(JsonObject status, String state) {

@@ -1,7 +1,10 @@
 package io.trivet.cli;
 
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -18,6 +21,9 @@ final class StatusCommands {
             },
             footer = {"  trivet status", "  trivet status -o json | jq .progress"})
     static final class Status extends ClientCommand {
+        /** The state of the links is stored in keys, and an outage must not hold up the other lines. */
+        private static final long SITES_TIMEOUT_SECONDS = 3;
+
         @Override
         int run() {
             JsonObject cluster = client.admin().cluster().await();
@@ -39,7 +45,7 @@ final class StatusCommands {
             int unavailable = progress.getInteger("unavailable");
             int underReplicated = progress.getInteger("under_replicated");
             JsonObject workers = cluster.getJsonObject("workers");
-            new AlignedTable()
+            AlignedTable table = new AlignedTable()
                     .row("Data", unavailable > 0 ? "UNAVAILABLE" : underReplicated > 0 ? "DEGRADED" : "HEALTHY")
                     .row(
                             "Workers",
@@ -57,8 +63,23 @@ final class StatusCommands {
                     .row(
                             "Moves",
                             progress.getValue("moving") + " running, " + progress.getValue("waiting") + " waiting")
-                    .row("Cluster id", cluster.getValue("cluster_id"))
-                    .print(streams);
+                    .row("Cluster id", cluster.getValue("cluster_id"));
+            if (unavailable == 0) {
+                sites().ifPresent(line -> table.row("Sites", line));
+            }
+            table.print(streams);
+        }
+
+        /** Asks for the role first, because a refused request would appear in the audit log. */
+        private Optional<String> sites() {
+            return client.admin()
+                    .whoami()
+                    .compose(user -> user.getString("role").matches("viewer|operator")
+                            ? client.admin().sites().map(SitesCommand::summary)
+                            : Future.succeededFuture(Optional.<String>empty()))
+                    .timeout(SITES_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .otherwise(Optional.empty())
+                    .await();
         }
     }
 

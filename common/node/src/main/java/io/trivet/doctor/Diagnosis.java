@@ -26,7 +26,8 @@ record Diagnosis(Examination found) {
                 postgres.versions(),
                 postgres.settings(),
                 postgres.checksums(),
-                postgres.longTransactions());
+                postgres.longTransactions(),
+                new SiteCheck(found).sites());
     }
 
     JsonObject toJson() {

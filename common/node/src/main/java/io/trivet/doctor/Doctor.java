@@ -1,7 +1,9 @@
 package io.trivet.doctor;
 
 import io.trivet.core.Scheduler;
+import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.site.SiteStatus;
 import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.EventBusAddresses;
@@ -35,6 +37,7 @@ public final class Doctor {
     private final SharedResult<NodeFacts> facts;
     private final SharedResult<JsonObject> diagnosis;
     private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
+    private Supplier<Future<JsonObject>> sites = () -> Future.failedFuture("the node is starting");
 
     /** @param isRelayed tells whether messages to an address go through a third node */
     public Doctor(
@@ -56,6 +59,11 @@ public final class Doctor {
     /** @param query describes a worker's PostgreSQL server, and completes within a second */
     public void includePostgres(Supplier<Future<Postgres>> query) {
         postgres = () -> query.get().map(Optional::of);
+    }
+
+    /** @param backend belongs to the main event loop */
+    public void includeSites(Backend backend) {
+        sites = () -> SiteStatus.read(backend, FACTS_TIMEOUT_MILLIS / 2);
     }
 
     /** A worker calls this for each heartbeat that it receives. */
@@ -106,6 +114,8 @@ public final class Doctor {
             answers.add(factsOf(node).map(answer -> byNode.put(node.name(), answer)));
         }
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
+        Future<JsonObject> siteStatus = sites.get();
+        answers.add(siteStatus);
         return Future.join(answers)
                 .otherwiseEmpty()
                 .map(all -> new Examination(
@@ -113,7 +123,8 @@ public final class Doctor {
                         cluster.nodes(),
                         cluster.map().map(cluster::partitionHealth),
                         cluster.activeController(),
-                        byNode));
+                        byNode,
+                        Optional.ofNullable(siteStatus.result())));
     }
 
     /** Leaves out silent nodes, so that a node that is down does not delay the result. */

@@ -5,6 +5,7 @@ import io.trivet.core.topology.PartitionHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.NodeFacts.Postgres;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,13 +17,15 @@ import java.util.TreeMap;
  * @param self the name of the node that has asked the others
  * @param partitions empty if that node has no cluster map
  * @param facts by name, the answer of each node that has answered
+ * @param sites the body of {@code GET /v1/sites}, or empty if that node could not read it
  */
 record Examination(
         String self,
         List<NodeStatus> nodes,
         Optional<PartitionHealth> partitions,
         Optional<String> activeController,
-        Map<String, NodeFacts> facts) {
+        Map<String, NodeFacts> facts,
+        Optional<JsonObject> sites) {
 
     /** A worker that is down may share its name with the worker that has replaced it. */
     boolean hasAnswered(NodeStatus node) {

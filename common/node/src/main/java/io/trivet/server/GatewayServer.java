@@ -109,6 +109,7 @@ public final class GatewayServer {
         this.mainLoop = new GatewayLoop(vertx, shared, membership.scheduler(), endpoint);
         shared.loops().add(mainLoop);
         mainLoop.followCluster(Runnable::run);
+        doctor.includeSites(mainLoop.backend());
         startWarmUp();
         health.addReadinessCheck(
                 "shutdown", () -> leaving ? Optional.of("this node is shutting down") : Optional.empty());

@@ -15,6 +15,7 @@ import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.message.NodeFacts.Settings;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class DiagnosisTest {
             .toList();
     private boolean hasMap = true;
     private int replicas = 3;
+    private String sites = "{\"state\": \"none\", \"links\": []}";
 
     private static final class Node {
         final String name;
@@ -111,7 +113,8 @@ final class DiagnosisTest {
                 all.stream().map(Node::status).toList(),
                 Optional.of(new PartitionHealth(map(), WorkerSet.empty())).filter(any -> hasMap),
                 Optional.of("c1"),
-                facts));
+                facts,
+                Optional.of(new JsonObject(sites))));
     }
 
     /** Expects exactly these findings, each given by its beginning. */
@@ -246,6 +249,26 @@ final class DiagnosisTest {
         w.get(4).server = "w3";
         assertFinds(
                 "PROBLEM shared-servers: The workers w0, w1 share", "WARNING shared-servers: The workers w3, w4 share");
+    }
+
+    @Test
+    void judgesThePlanAndEachLink() {
+        sites = """
+                {"state": "waiting", "reason": "The site us has no plan yet.", "links": [
+                 {"site": "ap", "state": "catching-up", "lag_ms": 61000},
+                 {"site": "sa", "state": "catching-up", "lag_ms": 59000},
+                 {"site": "us", "state": "down", "lag_ms": 4000, "error": "refused"}]}""";
+        assertFinds(
+                "PROBLEM sites: The link from the site us is down: refused",
+                "WARNING sites: The applied plan is not in effect: The site us has no plan yet.",
+                "WARNING sites: The link from the site ap is 61 s behind.");
+        sites = """
+                {"state": "active", "reason": "This cluster was recovered.", "links": []}""";
+        assertFinds("WARNING sites: The sites cannot confirm their plan: This cluster was recovered.");
+        sites = """
+                {"state": "active", "reason": "refused", "links": [
+                 {"site": "us", "state": "down", "lag_ms": 4000, "error": "refused"}]}""";
+        assertFinds("PROBLEM sites: The link from the site us is down");
     }
 
     @Test

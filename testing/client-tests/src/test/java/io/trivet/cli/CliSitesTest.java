@@ -92,6 +92,19 @@ final class CliSitesTest {
     }
 
     @Test
+    void statusSumsUpTheLinksIfTheUserMaySeeThem() {
+        answers.put("GET /v1/cluster", """
+                {"workers": {}, "progress": {"unavailable": 0, "under_replicated": 0}}""");
+        answers.put("GET /v1/whoami", "{\"role\": \"client\"}");
+        assertFalse(run("status").exits(0).out().contains("Sites"));
+        assertFalse(requests.contains(STATUS));
+        answers.put("GET /v1/whoami", "{\"role\": \"viewer\"}");
+        assertTrue(run("status").out().endsWith("Sites       plan ACTIVE; ap DOWN, lag 1m30s; us UP, lag 130ms\n"));
+        answers.remove(STATUS);
+        assertFalse(run("status").exits(0).out().contains("Sites"));
+    }
+
+    @Test
     void waitsForThePlan() {
         assertEquals(
                 new JsonObject(ACTIVE),

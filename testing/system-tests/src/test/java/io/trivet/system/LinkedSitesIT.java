@@ -12,6 +12,7 @@ import io.trivet.api.NotAtHomeException;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.WriteOptions;
+import io.trivet.client.Batch;
 import io.trivet.client.Lease;
 import io.trivet.fixture.TestRun;
 import io.trivet.system.cluster.ClientEventLoop;
@@ -117,6 +118,7 @@ class LinkedSitesIT {
     private void cutTheLink() {
         List<String> nowhere = List.of("https://127.0.0.1:1");
         apply(nowhere, nowhere, "down");
+        assertTrue(us.client().admin().diagnosis().await().encode().contains("The link from the site eu is down"));
         CausalSession session = new CausalSession();
         String euTag = eu.client()
                 .put(KEY, "ripe", new WriteOptions().setSession(session))
@@ -151,6 +153,14 @@ class LinkedSitesIT {
         NotAtHomeException moved = assertThrows(
                 NotAtHomeException.class, () -> eu.client().put("home/a", "1").await());
         assertEquals(us.urls(), moved.homeUrls());
+        Batch batch = eu.client().batch();
+        Future<?> withoutHome = batch.increment(KEY, 1);
+        Future<?> elsewhere = batch.put("home/a", "1");
+        batch.execute().await();
+        assertDeclined("needs-home", withoutHome);
+        assertEquals(
+                us.urls(),
+                assertThrows(NotAtHomeException.class, elsewhere::await).homeUrls());
         assertTrue(us.client().put("home/a", "1").await().fencingNumber() > lease.fencingNumber());
         assertDeclined("lock-timeout", us.client().lock("job", options).acquire(Duration.ofMillis(200)));
     }

@@ -36,10 +36,8 @@ public final class PlanEndpoints {
     }
 
     public Future<ApiResponse> status(ApiRequest request) {
-        return records.offer()
-                .compose(stored -> stored.value().equals(SiteOffer.NONE)
-                        ? Future.succeededFuture(respond(SiteOffer.NONE, SiteReport.NONE))
-                        : records.report().map(report -> respond(stored.value(), report)))
+        return SiteStatus.read(backend, SiteAccess.TIMEOUT_MILLIS)
+                .map(status -> ApiResponse.json(200, status))
                 .recover(SiteAccess::unavailable);
     }
 

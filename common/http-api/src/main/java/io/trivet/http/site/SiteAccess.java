@@ -17,7 +17,11 @@ final class SiteAccess {
     private SiteAccess() {}
 
     static SiteRecords records(Backend backend) {
-        return new SiteRecords(operation -> backend.operations().submit(operation.withTimeoutMillis(TIMEOUT_MILLIS)));
+        return records(backend, TIMEOUT_MILLIS);
+    }
+
+    static SiteRecords records(Backend backend, long timeoutMillis) {
+        return new SiteRecords(operation -> backend.operations().submit(operation.withTimeoutMillis(timeoutMillis)));
     }
 
     static SiteLinks.LocalSite local(Backend backend) {

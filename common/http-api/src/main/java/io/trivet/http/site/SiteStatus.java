@@ -1,10 +1,13 @@
 package io.trivet.http.site;
 
+import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SitePlan;
 import io.trivet.core.sites.SiteProposal;
+import io.trivet.http.backend.Backend;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -12,13 +15,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Describes the plan and the links of this site in JSON. */
-final class SiteStatus {
+public final class SiteStatus {
     /** The active controller stores a report every second. */
     private static final long STALE_MILLIS = 10_000;
 
     private static final String NO_CONTROLLER = "No controller runs the links. Check that one is up.";
 
     private SiteStatus() {}
+
+    /** Returns the body of {@code GET /v1/sites}. The timeout holds for each of its two reads. */
+    public static Future<JsonObject> read(Backend backend, long timeoutMillis) {
+        SiteRecords records = SiteAccess.records(backend, timeoutMillis);
+        return records.offer().map(SiteRecords.Stored::value).compose(offer -> {
+            Future<SiteReport> stored =
+                    offer.equals(SiteOffer.NONE) ? Future.succeededFuture(SiteReport.NONE) : records.report();
+            return stored.map(
+                    report -> toJson(offer, report, backend.wallClock().getAsLong()));
+        });
+    }
 
     static JsonObject toJson(SiteOffer offer, SiteReport report, long wallClockMillis) {
         SitePlan plan = offer.plan();
