@@ -11,6 +11,7 @@ import io.trivet.membership.ProcessExit;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
+import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.StoreReport;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Starts and stops a controller: its gateway, its map manager and its console. A controller stores nothing on disk. */
 final class ControllerServer implements LineageSource {
     private final Scheduler scheduler;
+    private final ProcessExit processExit;
     private final ClusterMembership membership;
     private final GatewayServer server;
     private final ControllerCandidacy candidacy;
@@ -37,6 +39,7 @@ final class ControllerServer implements LineageSource {
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
+        this.processExit = processExit;
         this.membership = new ClusterMembership(
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.server = new GatewayServer(
@@ -65,9 +68,17 @@ final class ControllerServer implements LineageSource {
                 .checkPorts()
                 .compose(free -> server.listen())
                 .compose(listening -> membership.join(this::heartbeat))
+                .onFailure(this::exitIfPermanent)
                 .onSuccess(joined -> mapManager.start())
                 .onSuccess(joined -> sites.start())
                 .onSuccess(joined -> console.start());
+    }
+
+    /** After any other failed start, a supervisor starts the controller again. */
+    private void exitIfPermanent(Throwable cause) {
+        if (cause instanceof JoinFailedException failure && failure.isPermanent()) {
+            processExit.exit(ProcessExit.NEEDS_OPERATOR, failure.getMessage());
+        }
     }
 
     /** Lets another controller take over at the next heartbeat, without waiting for a timeout. */

@@ -22,6 +22,7 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "io.netty.",
             "io.vertx.",
             "io.trivet.transport.cluster.SessionFactory",
+            "io.trivet.transport.cluster.HazelcastVersionCheck",
             "io.trivet.transport.cluster.PortLimits",
             "io.trivet.transport.cluster.NodeDiscovery",
             "io.trivet.transport.cluster.TlsHandshake",

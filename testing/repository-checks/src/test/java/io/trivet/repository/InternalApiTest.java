@@ -26,7 +26,7 @@ class InternalApiTest {
             BusFrameDecoder           allocates frames that Vert.x takes over without a copy
             ContextFutures            creates futures on the caller's context, and a context that never closes
             HazelcastInternals        reaches Hazelcast's heartbeats, known addresses and connections
-            HazelcastPortGuard        adds TLS and limits to Hazelcast's port, which its free edition lacks
+            HazelcastPortGuard        adds TLS and limits to Hazelcast's port, and sees the nodes that it refuses
             HazelcastTlsHandlers      encrypts inside Hazelcast's network pipeline
             HttpServerInternals       reaches the channel and the context of an HTTP connection, and avoids copies
             PostgresLoginAttempt      closes the socket that the driver leaks after a failed login

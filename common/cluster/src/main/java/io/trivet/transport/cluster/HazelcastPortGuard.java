@@ -8,6 +8,8 @@ import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.impl.JoinMessage;
+import com.hazelcast.internal.cluster.impl.VersionMismatchException;
 import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.networking.InboundHandler;
@@ -19,26 +21,52 @@ import com.hazelcast.internal.server.tcp.PacketEncoder;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.logging.Level;
 
-/** Applies TLS and {@link PortLimits} to Hazelcast's connections. Hazelcast has no settings for them. */
+/** Adds TLS, {@link PortLimits} and the {@link HazelcastVersionCheck} to Hazelcast, which has no settings for them. */
 final class HazelcastPortGuard extends DefaultNodeExtension {
     private final PortLimits limits = new PortLimits("CLUSTER_PORT", BoundedPacketDecoder.MAX_INCOMPLETE_BYTES);
 
     private final Optional<TlsPort> tls;
+    private final HazelcastVersionCheck versions;
 
-    private HazelcastPortGuard(Node node, Optional<TlsPort> tls) {
+    private HazelcastPortGuard(Node node, Optional<TlsPort> tls, HazelcastVersionCheck versions) {
         super(node);
         this.tls = tls;
+        this.versions = versions;
+        node.getLoggingService()
+                .addLogListener(
+                        Level.SEVERE,
+                        event -> versions.onLogged(event, node.getVersion().asVersion()));
     }
 
     static HazelcastInstance startHazelcast(Config config, Optional<TlsPort> tls) {
-        return HazelcastInstanceFactory.newHazelcastInstance(
-                config, config.getInstanceName(), new DefaultNodeContext() {
-                    @Override
-                    public NodeExtension createNodeExtension(Node node) {
-                        return new HazelcastPortGuard(node, tls);
-                    }
-                });
+        HazelcastVersionCheck versions = new HazelcastVersionCheck();
+        try {
+            return HazelcastInstanceFactory.newHazelcastInstance(
+                    config, config.getInstanceName(), new DefaultNodeContext() {
+                        @Override
+                        public NodeExtension createNodeExtension(Node node) {
+                            return new HazelcastPortGuard(node, tls, versions);
+                        }
+                    });
+        } catch (RuntimeException failure) {
+            throw versions.refusal().orElse(failure);
+        }
+    }
+
+    @Override
+    public void validateJoinRequest(JoinMessage request) {
+        try {
+            super.validateJoinRequest(request);
+        } catch (VersionMismatchException refused) {
+            versions.onRefusedOther(
+                    request.getUuid(),
+                    request.getAddress().getHost(),
+                    request.getMemberVersion().asVersion(),
+                    node.getVersion().asVersion());
+            throw refused;
+        }
     }
 
     @Override

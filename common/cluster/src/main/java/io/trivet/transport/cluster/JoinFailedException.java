@@ -25,6 +25,10 @@ public final class JoinFailedException extends Exception {
                 "a node refused the join or did not answer. Check the nodes in SEED_NODES.", cause, false);
     }
 
+    static JoinFailedException refused(HazelcastVersionException cause) {
+        return new JoinFailedException(cause.getMessage(), cause, true);
+    }
+
     /** @param portDescription the setting and port to name if the cause is a failure to bind */
     static JoinFailedException causedBy(Throwable cause, String portDescription) {
         return bindFailure(cause)
@@ -32,7 +36,7 @@ public final class JoinFailedException extends Exception {
                 .orElseGet(() -> causedBy(cause));
     }
 
-    /** Whether a retry is pointless because the node cannot bind its port. */
+    /** Whether a retry is pointless because the node cannot bind its port, or has another version of Hazelcast. */
     public boolean isPermanent() {
         return permanent;
     }

@@ -132,6 +132,8 @@ final class SessionFactory {
                     HazelcastConfigFactory.create(
                             settings, address, lifetime.session(), attempt, event -> onLifecycleEvent(event, lifetime)),
                     hazelcastTls);
+        } catch (HazelcastVersionException e) {
+            throw JoinFailedException.refused(e);
         } catch (RuntimeException e) {
             throw JOIN_TIMEOUT_MESSAGE.equals(e.getMessage())
                     ? JoinFailedException.unanswered(e)

@@ -2,6 +2,7 @@ package io.trivet.transport.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -100,6 +101,22 @@ class ClusterLogIT {
         assertEquals(1, countJoins(lines));
     }
 
+    @Test
+    void bothSidesExplainAnotherVersionOfHazelcast(@TempDir Path directory) throws Exception {
+        int seed = ClusterTestPorts.choose();
+        start(CertificateAuthority.create(), directory, seed, seed);
+        String[] options = {"-Dcertificates=" + directory, "-Dhazelcast.internal.override.version=5.99.0"};
+        try (ClusterTestProcess newer =
+                ClusterTestProcess.start("newer", ClusterTestPorts.choose(), "" + seed, options)) {
+            String reason = newer.await("failed", 0);
+            assertTrue(
+                    reason.matches("permanently .* Hazelcast 5.99, but the running nodes have Hazelcast 5.7.*"),
+                    reason);
+        }
+        warnings.await("it has Hazelcast 5.99, but this cluster has Hazelcast 5.7");
+        assertFalse(warnings.contains("Refused a node"), "one warning is enough");
+    }
+
     private static long countJoins(ListAppender<ILoggingEvent> lines) {
         return lines.list.stream()
                 .filter(line -> line.getMessage().startsWith("Joined the cluster"))
@@ -111,7 +128,7 @@ class ClusterLogIT {
         ClusterTlsSettings tls =
                 ClusterTestMain.tlsSettings(Optional.of(authority.node(name).writeTo(files)));
         ClusterSettings settings = new ClusterSettings(
-                "logged", HOST, port, List.of(new HostPort(HOST, seed)), 0, Duration.ofSeconds(30), tls);
+                "test", HOST, port, List.of(new HostPort(HOST, seed)), 0, Duration.ofSeconds(30), tls);
         ClusterConnection node = new ClusterConnection(name, settings, new ClusterPortsTest.NoListener());
         nodes.add(node);
         node.start(vertx).await();

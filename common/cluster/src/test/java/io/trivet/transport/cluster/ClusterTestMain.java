@@ -40,7 +40,10 @@ public final class ClusterTestMain {
         Vertx local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         ClusterTestNode node =
                 new ClusterTestNode(args[0], settings, local, line -> System.out.println(EVENT_PREFIX + line));
-        node.start().onFailure(cause -> System.out.println(EVENT_PREFIX + "failed " + cause.getMessage()));
+        node.start().onFailure(cause -> {
+            boolean permanent = cause instanceof JoinFailedException failure && failure.isPermanent();
+            System.out.println(EVENT_PREFIX + "failed " + (permanent ? "permanently " : "") + cause.getMessage());
+        });
         runCommands(node);
         Runtime.getRuntime().halt(0);
     }
