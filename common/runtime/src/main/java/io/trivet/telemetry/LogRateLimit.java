@@ -23,6 +23,7 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "io.vertx.",
             "io.trivet.membership.HeartbeatFilter",
             "io.trivet.transport.cluster.SessionFactory",
+            "io.trivet.transport.cluster.HazelcastVersionCheck",
             "io.trivet.transport.cluster.PortLimits",
             "io.trivet.transport.cluster.NodeDiscovery",
             "io.trivet.transport.cluster.TlsHandshake",
