@@ -1,5 +1,7 @@
 package io.trivet.simulation;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,9 +33,10 @@ final class SiteSimulationIT {
                 total::toString);
     }
 
-    @Test
-    void aKeyThatIsDeletedAndPurgedBeforeItIsSharedIsNotMissed() {
-        RunResult result = Simulation.run(5_230_139_942L, RunOptions.DEFAULT.withSites());
+    @ParameterizedTest
+    @ValueSource(longs = {5_230_139_942L, 1_023_458, 1_023_987})
+    void writesFromBeforeThePlanRaiseNoFalseAlarm(long seed) {
+        RunResult result = Simulation.run(seed, RunOptions.DEFAULT.withSites());
         assertEquals(Optional.empty(), result.violation());
     }
 }

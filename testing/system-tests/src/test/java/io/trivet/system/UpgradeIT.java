@@ -40,8 +40,7 @@ class UpgradeIT {
     private Installation next;
 
     @BeforeEach
-    void open(@TempDir Path directory) throws IOException {
-        next = Installation.next(directory);
+    void open() throws IOException {
         fixture = new ClusterFixture(1, 3, Path.of("target", "upgrade-logs"));
         cluster = fixture.cluster();
         load = new UnretriedLoad(fixture.loop(), HttpAccess.PLAIN);
@@ -56,10 +55,11 @@ class UpgradeIT {
     }
 
     @Test
-    void noRequestFails() throws IOException {
+    void noRequestFails(@TempDir Path directory) throws IOException {
         fixture.run(() -> {
             fixture.start("Starting a new cluster in " + cluster.location());
-            fixture.writeThroughEveryNode();
+            next = Installation.next(directory);
+fixture.writeThroughEveryNode();
             cluster.nodes().forEach(load::start);
 
             List<String> all = List.of("w1", "c1", "w2", "w3");
@@ -67,7 +67,7 @@ class UpgradeIT {
             trial.forEach(node -> install(next, node));
             trial.forEach(node -> install(Installation.CURRENT, node));
             install(next, "w1");
-            assertFails("These nodes still run an older release: c1", () -> trivet("upgrade", "finalize"));
+            assertFails("These nodes still run an older release: w2", () -> trivet("upgrade", "finalize"));
             all.stream().skip(1).forEach(node -> install(next, node));
 
             finalizeUpgrade();
@@ -86,7 +86,7 @@ class UpgradeIT {
         release.restart(cluster, name);
         load.start(node);
         load.awaitServed();
-        fixture.log("%s runs %s.", name, release.directory());
+        fixture.log("%s runs %s.", name, release == next ? "the next release" : "this release");
     }
 
     /** The node's clients stop first, as a load balancer would make them. A 409 asks the operator to try again. */

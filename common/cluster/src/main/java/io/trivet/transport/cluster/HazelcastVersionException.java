@@ -1,16 +1,16 @@
 package io.trivet.transport.cluster;
 
+import io.trivet.core.upgrade.Release;
 import com.hazelcast.version.Version;
 import java.util.Objects;
 
 /** The running nodes have refused this node, because open-source Hazelcast cannot mix minor versions. */
 final class HazelcastVersionException extends RuntimeException {
     private static final long serialVersionUID = 1;
-    private static final String RELEASE = Objects.requireNonNullElse(
-            HazelcastVersionException.class.getPackage().getImplementationVersion(), "unpackaged");
+    
 
     HazelcastVersionException(Version own, Version cluster) {
-        super("this node (Trivet " + RELEASE + ") has Hazelcast " + own + ", but the running nodes have Hazelcast "
+        super("this node (Trivet " + Release.OWN.name() + ") has Hazelcast " + own + ", but the running nodes have Hazelcast "
                 + cluster + ". These versions cannot run together. No keys were changed."
                 + " Start this node with the cluster's release again,"
                 + " or stop ALL nodes and then start them with the new release.");

@@ -114,9 +114,18 @@ public record RunProfile(
     RunProfile withoutFaults() {
         Network perfect = new Network(0, 0, 0, network.maxLatencyMillis());
         ConsensusSettings.Times times = new ConsensusSettings.Times(
-                30, 200, 6, 300, 2_500, 50, settings.times().maintenance(), new ConsensusSettings.Retention(60_000, 3_600_000, 100_000));
-        ConsensusSettings.Limits limits = new ConsensusSettings.Limits(64, 6, Long.MAX_VALUE, Integer.MAX_VALUE, 500, 1_000, 4, 6);
-        return new RunProfile(kind, shape, perfect, new Faults(0, 0, 0, false), load, new ConsensusSettings(times, limits));
+                30,
+                200,
+                6,
+                300,
+                2_500,
+                50,
+                settings.times().maintenance(),
+                new ConsensusSettings.Retention(60_000, 3_600_000, 100_000));
+        ConsensusSettings.Limits limits =
+                new ConsensusSettings.Limits(64, 6, Long.MAX_VALUE, Integer.MAX_VALUE, 500, 1_000, 4, 6);
+        return new RunProfile(
+                kind, shape, perfect, new Faults(0, 0, 0, false), load, new ConsensusSettings(times, limits));
     }
 
     boolean hasFaults() {

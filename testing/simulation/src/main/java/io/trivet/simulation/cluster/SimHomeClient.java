@@ -50,7 +50,7 @@ final class SimHomeClient {
         run.world().time().schedule(run.thinkMillis(random), this::next);
         SimSite site = randomSite();
         SimGateway gateway = site.cluster().pickGateway(random);
-        if (!gateway.isReady() || site.plan().version() == 0 || !run.isLinked(site)) {
+        if (!gateway.isReady() || site.plan().version() == 0 || !site.isActive()) {
             return;
         }
         run.world().counters().operations++;
@@ -141,7 +141,7 @@ final class SimHomeClient {
         Condition stillHeld = new Condition.Held(LOCK, held.id);
         SimSite site = random.pick(run.sites());
         SimGateway gateway =
-                site.isReady() && run.isLinked(site) ? site.cluster().pickGateway(random) : user;
+                site.isReady() && site.isActive() ? site.cluster().pickGateway(random) : user;
         write(held.site.cluster().pickGateway(random), LOCK, new Operation.Action.Release(held.id))
                 .compose(
                         reply -> reply.filter(released -> !released.isDecline()).isPresent()

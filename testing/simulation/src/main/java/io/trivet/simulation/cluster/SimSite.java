@@ -33,6 +33,8 @@ final class SimSite {
     /** The newest plan that the operator has stored here. */
     private SitePlan plan = SitePlan.NONE;
 
+ private boolean active;
+
     SimSite(SiteSimulation run, SiteId id, String identity, SeededRandom random, boolean replicated) {
         this.run = run;
         this.id = id;
@@ -75,7 +77,8 @@ final class SimSite {
 
     private void followPlan(SiteRecords records, SiteLinks links, Scheduler time) {
         records.offer()
-                .compose(stored -> links.follow(stored.value().plan(), SiteReport.NONE))
+                .compose(stored -> links.follow(stored.value().plan(), SiteReport.NONE)
+                        .onSuccess(followed -> active |= stored.value().plan().siteOf(identity).isPresent()))
                 .onFailure(this::onFailure)
                 .onComplete(any ->
                         time.schedule(PLAN_PAUSES * settings.pauseMillis(), () -> followPlan(records, links, time)));
@@ -96,6 +99,11 @@ final class SimSite {
                 .anyMatch(process -> process.map().isPresent())) {
             leaders.electMissingLeaders();
         }
+    }
+
+    /** Whether the site would report its first plan as active. Users must not write shared keys before that. */
+    boolean isActive() {
+        return active;
     }
 
     boolean isReady() {

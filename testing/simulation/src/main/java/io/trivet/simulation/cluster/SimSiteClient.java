@@ -94,7 +94,7 @@ final class SimSiteClient {
     }
 
     private Future<?> send(SimSite site, SimGateway gateway, GatewayRequest request, BooleanSupplier stillAwaited) {
-        if (!gateway.isReady() || causal && (site.plan().version() == 0 || !run.isLinked(site))) {
+        if (!gateway.isReady() || causal && (site.plan().version() == 0 || !site.isActive())) {
             return Future.succeededFuture();
         }
         run.world().counters().operations++;

@@ -215,7 +215,7 @@ final class SiteSimulation {
     }
 
     /** Whether all partitions of the site follow a plan. Before that, its keys are not shared. */
-    boolean isLinked(SimSite site) {
+    private boolean isLinked(SimSite site) {
         return site.isReady()
                 && IntStream.range(0, site.cluster().profile().shape().partitions())
                         .mapToObj(

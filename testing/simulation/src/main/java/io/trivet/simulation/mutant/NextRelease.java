@@ -32,6 +32,9 @@ public final class NextRelease {
                     "Fence.WRITE_GUARD +",
                     "\", t as (insert into " + NEW_TABLE + " select $10::int from f where $10::int > 1"
                             + " on conflict do nothing)\" +")
+            // The compiler has copied the statement into this class.
+            .andIn("LaneConnector")
+            .insertAfter("class LaneConnector", "")
             .andIn("ClusterMapCodec")
             .insertAfter(
                     "out.writeVarint(header.clusterVersion());",

@@ -1,5 +1,6 @@
 package io.trivet.system.cluster;
 
+import java.nio.file.StandardOpenOption;
 import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.NextRelease;
 import java.io.IOException;
@@ -17,7 +18,7 @@ public record Installation(Path directory) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /** Copies the current build into the directory, and turns it into the {@link NextRelease}. */
+    /** Turns a copy of the current build into the {@link NextRelease}. Call this after a cluster has started. */
     public static Installation next(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(CURRENT.directory)) {
             for (Path file : files.toList()) {
@@ -26,6 +27,12 @@ public record Installation(Path directory) {
             }
         }
         NextRelease.patch(directory.resolve("lib"));
+        // An empty class archive keeps the launcher from making a new one, which takes longer than it saves here.
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path archive : files.filter(file -> file.endsWith("nodes.jsa")).toList()) {
+                Files.write(archive, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+            }
+        }
         return new Installation(directory);
     }
 
