@@ -1,7 +1,5 @@
 package io.trivet.simulation;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +9,8 @@ import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that linked sites keep their rules despite faults, and that the runs reach the cases that matter. */
 final class SiteSimulationIT {

@@ -59,7 +59,7 @@ class UpgradeIT {
         fixture.run(() -> {
             fixture.start("Starting a new cluster in " + cluster.location());
             next = Installation.next(directory);
-fixture.writeThroughEveryNode();
+            fixture.writeThroughEveryNode();
             cluster.nodes().forEach(load::start);
 
             List<String> all = List.of("w1", "c1", "w2", "w3");

@@ -140,8 +140,7 @@ final class SimHomeClient {
         lease = Optional.empty();
         Condition stillHeld = new Condition.Held(LOCK, held.id);
         SimSite site = random.pick(run.sites());
-        SimGateway gateway =
-                site.isReady() && site.isActive() ? site.cluster().pickGateway(random) : user;
+        SimGateway gateway = site.isReady() && site.isActive() ? site.cluster().pickGateway(random) : user;
         write(held.site.cluster().pickGateway(random), LOCK, new Operation.Action.Release(held.id))
                 .compose(
                         reply -> reply.filter(released -> !released.isDecline()).isPresent()

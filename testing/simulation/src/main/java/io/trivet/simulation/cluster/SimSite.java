@@ -33,7 +33,7 @@ final class SimSite {
     /** The newest plan that the operator has stored here. */
     private SitePlan plan = SitePlan.NONE;
 
- private boolean active;
+    private boolean active;
 
     SimSite(SiteSimulation run, SiteId id, String identity, SeededRandom random, boolean replicated) {
         this.run = run;
@@ -78,7 +78,8 @@ final class SimSite {
     private void followPlan(SiteRecords records, SiteLinks links, Scheduler time) {
         records.offer()
                 .compose(stored -> links.follow(stored.value().plan(), SiteReport.NONE)
-                        .onSuccess(followed -> active |= stored.value().plan().siteOf(identity).isPresent()))
+                        .onSuccess(followed ->
+                                active |= stored.value().plan().siteOf(identity).isPresent()))
                 .onFailure(this::onFailure)
                 .onComplete(any ->
                         time.schedule(PLAN_PAUSES * settings.pauseMillis(), () -> followPlan(records, links, time)));

@@ -1,12 +1,12 @@
 package io.trivet.system.cluster;
 
-import java.nio.file.StandardOpenOption;
 import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.NextRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
