@@ -146,7 +146,8 @@ final class LaneKeyListing {
         int count = 0;
         for (long bytes = 0; count < items.size() && bytes < MAX_BYTES; count++) {
             ListedKey item = items.get(count);
-            bytes += item.key().length() + (item.value().isPresent() ? item.size() : 0);
+            bytes += item.key().length()
+                    + (item.value().isPresent() ? item.size() + item.shared().length() : 0);
         }
         return new ListPage(items.subList(0, count), hasMore || count < items.size());
     }

@@ -11,7 +11,6 @@ import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ final class LaneKeyListingTest {
                 0,
                 "text/plain",
                 value.length(),
-                Optional.of(Bytes.utf8(value)));
+                ListedKey.Payload.of(Bytes.utf8(value), Bytes.EMPTY));
     }
 
     private static ListedKey item(String key, String value) {

@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,7 +71,8 @@ final class BackupEndpointsTest {
 
     @Test
     void streamsCopiesRestartsAndUpdatesAsDocumented() throws IOException, InterruptedException {
-        ListedKey item = new ListedKey(Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, Optional.of(Bytes.utf8("v")));
+        ListedKey item = new ListedKey(
+                Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, ListedKey.Payload.of(Bytes.utf8("v"), Bytes.EMPTY));
         Deque<BackupResponse> script = new ArrayDeque<>(List.of(
                 BackupResponse.of(Status.DONE),
                 BackupResponse.of(Status.START_AGAIN),

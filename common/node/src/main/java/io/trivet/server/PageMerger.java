@@ -45,6 +45,7 @@ final class PageMerger {
         bytes = 0;
         for (int count = 0; count < items.size(); count++) {
             bytes += items.get(count).key().length()
+                    + items.get(count).shared().length()
                     + (query.values() ? items.get(count).size() : 0);
             if (count > 0 && (count >= query.limit() || bytes > query.bytes())) {
                 lastCompleteKey = Optional.of(items.get(count - 1).key());

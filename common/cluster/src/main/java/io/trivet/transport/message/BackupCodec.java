@@ -13,7 +13,6 @@ import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentCodec;
-import io.trivet.core.data.ListedKey;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -91,7 +90,7 @@ final class BackupCodec {
 
     static void writeResponse(ByteWriter out, BackupResponse response) {
         out.writeByte(STATUSES.indexOf(response.status()));
-        out.writeList(response.values(), BackupCodec::writeValue);
+        out.writeList(response.values(), RpcCodec::writeListedKey);
         out.writeList(response.deleted(), ByteWriter::writeBytes);
         out.writeList(new TreeMap<>(response.intents()).entrySet(), (to, entry) -> {
             to.writeBytes(entry.getKey());
@@ -102,7 +101,7 @@ final class BackupCodec {
     static BackupResponse readResponse(ByteReader in) {
         return new BackupResponse(
                 STATUSES.get(in.readByte(STATUSES.size() - 1)),
-                in.readList(RpcCodec.MIN_LISTED_KEY_BYTES, BackupCodec::readValue),
+                in.readList(RpcCodec.MIN_LISTED_KEY_BYTES, RpcCodec::readListedKey),
                 in.readList(1, ByteReader::readBytes),
                 readIntents(in));
     }
@@ -115,29 +114,5 @@ final class BackupCodec {
             intents.put(key, IntentCodec.read(in));
         }
         return intents;
-    }
-
-    private static void writeValue(ByteWriter out, ListedKey item) {
-        out.writeBytes(item.value().orElseThrow());
-        out.writeBytes(item.key());
-        out.writeStamp(item.etag());
-        out.writeVarint(item.version());
-        out.writeExpiry(item.expiresAt());
-        out.writeVarint(item.writtenAt());
-        out.writeString(item.contentType());
-        out.writeBytes(item.shared());
-    }
-
-    private static ListedKey readValue(ByteReader in) {
-        Bytes value = in.readBytes();
-        return new ListedKey(
-                in.readBytes(),
-                in.readStamp(),
-                in.readVarint(),
-                in.readExpiry(),
-                in.readVarint(),
-                in.readString(),
-                value.length(),
-                ListedKey.Payload.of(value, in.readBytes()));
     }
 }

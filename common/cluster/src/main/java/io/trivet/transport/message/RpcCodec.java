@@ -253,7 +253,10 @@ public final class RpcCodec {
         out.writeVarint(item.writtenAt());
         out.writeString(item.contentType());
         out.writeVarint(item.size());
-        out.writeOptional(item.value(), ByteWriter::writeBytes);
+        out.writeOptional(item.value(), (to, value) -> {
+            to.writeBytes(value);
+            to.writeBytes(item.shared());
+        });
     }
 
     static ListedKey readListedKey(ByteReader in) {
@@ -265,7 +268,7 @@ public final class RpcCodec {
                 in.readVarint(),
                 in.readString(),
                 in.readVarint(Integer.MAX_VALUE),
-                in.readOptional(ByteReader::readBytes));
+                in.readBoolean() ? ListedKey.Payload.of(in.readBytes(), in.readBytes()) : ListedKey.Payload.NONE);
     }
 
     // ---------------------------------------------------------------- admin commands

@@ -204,7 +204,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
     }
 
     private ListedKey listedKey() {
-        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), optional(this::bytes));
+        ListedKey.Payload payload =
+                random.nextBoolean() ? ListedKey.Payload.of(bytes(), bytes()) : ListedKey.Payload.NONE;
+        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), payload);
     }
 
     public ClusterMap map() {

@@ -19,7 +19,7 @@ public record ListedKey(
     /**
      * Both parts are empty unless the request included values.
      *
-     * @param shared the {@link KeyClock#shared} bytes. Only a backup sends them to another node.
+     * @param shared the {@link KeyClock#shared} bytes, which a backup needs
      */
     public record Payload(Optional<Bytes> value, Bytes shared) {
         public static final Payload NONE = new Payload(Optional.empty(), Bytes.EMPTY);
@@ -27,18 +27,6 @@ public record ListedKey(
         public static Payload of(Bytes value, Bytes shared) {
             return new Payload(Optional.of(value), shared);
         }
-    }
-
-    public ListedKey(
-            Bytes key,
-            RowStamp etag,
-            long version,
-            long expiresAt,
-            long writtenAt,
-            String contentType,
-            int size,
-            Optional<Bytes> value) {
-        this(key, etag, version, expiresAt, writtenAt, contentType, size, new Payload(value, Bytes.EMPTY));
     }
 
     /** Returns empty for a tombstone. */
