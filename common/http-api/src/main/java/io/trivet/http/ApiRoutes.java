@@ -256,8 +256,10 @@ final class ApiRoutes {
         admin(PUT, "/v1/sites/plan", PlanEndpoints.MAX_PLAN_BYTES, plans::apply, "site", "keep_keys");
         admin(DELETE, "/v1/sites/plan", NO_BODY, plans::leave);
         LinkEndpoints links = new LinkEndpoints(backend, scheduler);
-        router.add(Route.of(GET, LinkEndpoints.OFFER_PATH, Kind.STATUS, Privilege.LINK, links::offer));
+        router.add(Route.of(GET, LinkEndpoints.OFFER_PATH, Kind.STATUS, Privilege.LINK, links::offer)
+                .withParameters(LinkEndpoints.FORMAT));
         router.add(Route.of(POST, LinkEndpoints.PULL_PATH, Kind.STATUS, Privilege.LINK, links::pull)
+                .withParameters(LinkEndpoints.FORMAT)
                 .withBodyLimit(LinkEndpoints.MAX_PULL_BYTES));
     }
 

@@ -1296,8 +1296,12 @@ paths:
       operationId: getSiteOffer
       summary: Show another site the plan of this site
       description: Only controllers call this. The format is internal.
+      parameters:
+        - $ref: '#/components/parameters/LinkFormat'
       responses:
         '200': { description: The plan in effect and the applied plan }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/LinkRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/sites/pull:
     post:
@@ -1305,6 +1309,8 @@ paths:
       operationId: pullSharedKeys
       summary: Send another site the changes of the shared keys
       description: Only controllers call this. The format is internal.
+      parameters:
+        - $ref: '#/components/parameters/LinkFormat'
       requestBody:
         required: true
         content:
@@ -1312,7 +1318,7 @@ paths:
       responses:
         '200': { description: Changed keys with their versions }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/PlanRefused' }
+        '409': { $ref: '#/components/responses/LinkRefused' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/leave:
@@ -1671,6 +1677,12 @@ components:
         `Trivet-Operation`.
       schema: { type: string, format: uuid }
       example: 0190163d-8694-739b-aea5-966c26f8ad91
+    LinkFormat:
+      name: format
+      in: query
+      required: true
+      description: The format of the request's body and of the response.
+      schema: { type: integer, minimum: 1 }
   headers:
     ETag:
       description: An opaque tag that changes each time the value is written
@@ -1904,6 +1916,13 @@ components:
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
+    LinkRefused:
+      description: |
+        The sites follow different plans, or this site lacks the requested format. In the second case, the type is
+        `unknown-link-format`, and the field `formats` lists the formats of this site.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
     NotAtHome:
       description: Another site is the home of this key. Nothing was changed.
       content:
@@ -2118,6 +2137,7 @@ components:
         - urn:trivet:problem:not-at-home
         - urn:trivet:problem:needs-home
         - urn:trivet:problem:plan-refused
+        - urn:trivet:problem:unknown-link-format
         - urn:trivet:problem:site-behind
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused

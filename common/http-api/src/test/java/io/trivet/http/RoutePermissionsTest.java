@@ -109,7 +109,7 @@ final class RoutePermissionsTest {
             MONITOR GET /v1/sites
             SHARE PUT /v1/sites/plan?site=a {"sites":{"a":["http://a"]},"prefixes":{"{key}-shared":{}}}
             ADMIN DELETE /v1/sites/plan
-            LINK GET /v1/sites/offer
+            LINK GET /v1/sites/offer?format=1
             LINK POST /v1/sites/pull
             ADMIN POST /v1/rebalance
             ADMIN POST /rebalance

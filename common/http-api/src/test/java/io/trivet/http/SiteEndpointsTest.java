@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.sites.SharedKey;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +70,17 @@ class SiteEndpointsTest {
         String plan = SITES + ",'prefixes':{'s':{},'l':{'home':'eu'}}";
         assertSays("waiting", apply(keep, plan).is(200));
         assertSays("waiting", apply("", plan).is(200));
+    }
+
+    @Test
+    void aSiteOfALaterReleaseLearnsWhichFormatsWork() {
+        SERVER.get("/v1/sites/offer?format=1").is(200);
+        SERVER.get("/v1/sites/offer").is(400);
+        for (RawHttpResponse refusal : List.of(
+                SERVER.get("/v1/sites/offer?format=2"), SERVER.call("POST", "/v1/sites/pull?format=2", "any"))) {
+            assertSays("\"urn:trivet:problem:unknown-link-format\"", refusal.is(409));
+            assertSays("\"formats\":[1]", refusal);
+        }
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.trivet.controller.sites;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkException;
+import io.trivet.core.sites.SiteCodec;
+import io.trivet.http.site.LinkEndpoints;
 import io.trivet.tls.TlsPolicy;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -57,7 +59,8 @@ final class SiteHttpClient {
         int turn = turns.getOrDefault(site, 0) % urls.size();
         RequestOptions request = new RequestOptions()
                 .setMethod(body.isEmpty() ? HttpMethod.GET : HttpMethod.POST)
-                .setAbsoluteURI(URI.create(urls.get(turn)).resolve(path).toString())
+                .setAbsoluteURI(
+                        URI.create(urls.get(turn)).resolve(path) + "?" + LinkEndpoints.FORMAT + "=" + SiteCodec.FORMAT)
                 .setConnectTimeout(2L * CONNECT_MILLIS)
                 .setIdleTimeout(SILENCE_MILLIS);
         return read(settings.tokens().map(directory -> directory.resolve(site)))

@@ -14,16 +14,21 @@ import java.util.function.Function;
 
 /** The bytes of this package's types. Decoding throws an {@link IllegalArgumentException} if they are malformed. */
 public final class SiteCodec {
+    /** The first byte of everything that a site stores, or sends to another site. */
+    public static final int FORMAT = 1;
+
     private SiteCodec() {}
 
     public static <T> Bytes encode(T value, BiConsumer<ByteWriter, T> write) {
         ByteWriter out = new ByteWriter();
+        out.writeByte(FORMAT);
         write.accept(out, value);
         return Bytes.of(out.toByteArray());
     }
 
     public static <T> T decode(Bytes bytes, Function<ByteReader, T> read) {
         ByteReader in = new ByteReader(bytes.array());
+        ByteReader.require(in.readByte() == FORMAT, "unknown format of linked sites");
         T value = read.apply(in);
         in.requireEnd();
         return value;
@@ -49,10 +54,6 @@ public final class SiteCodec {
     }
 
     // ---------------------------------------------------------------- plans
-
-    static Bytes encode(SitePlan plan) {
-        return encode(plan, SiteCodec::writePlan);
-    }
 
     public static void writePlan(ByteWriter out, SitePlan plan) {
         out.writeVarint(plan.version());

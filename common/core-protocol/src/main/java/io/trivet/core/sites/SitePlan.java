@@ -1,5 +1,6 @@
 package io.trivet.core.sites;
 
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.PurgeWatermark;
@@ -165,6 +166,9 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
 
     /** Also tells two plans apart to which two operators have given the same version. */
     public long hash() {
-        return KeyHash.hash(SiteCodec.encode(this).array());
+        // The format byte is left out, because sites of different releases compare this hash.
+        ByteWriter out = new ByteWriter();
+        SiteCodec.writePlan(out, this);
+        return KeyHash.hash(out.toByteArray());
     }
 }

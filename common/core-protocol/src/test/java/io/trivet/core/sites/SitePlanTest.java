@@ -84,7 +84,7 @@ class SitePlanTest {
 
     @Test
     void twoPlansWithOneVersionDiffer() {
-        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST), SiteCodec::readPlan));
+        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST, SiteCodec::writePlan), SiteCodec::readPlan));
         assertNotEquals(FIRST.hash(), SitePlan.NONE.next(CLUSTERS, homes("us")).hash());
     }
 

@@ -34,6 +34,7 @@ public enum ProblemType {
     NOT_A_LOCK(409, "Not a lock"),
     NEEDS_HOME(409, "Prefix has no home"),
     PLAN_REFUSED(409, "Plan refused"),
+    UNKNOWN_LINK_FORMAT(409, "Unknown link format"),
     VERSION_CONFLICT(409, "Version conflict"),
     COMMAND_REFUSED(409, "Command refused"),
     COMMAND_OUTDATED(409, "Command outdated"),

@@ -20,11 +20,15 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.Future;
+import java.util.List;
 
 /** Answers the controllers of other sites. */
 public final class LinkEndpoints {
     public static final String OFFER_PATH = "/v1/sites/offer";
     public static final String PULL_PATH = "/v1/sites/pull";
+
+    /** Sites upgrade at different times, so this query parameter names the format of a request and its response. */
+    public static final String FORMAT = "format";
 
     /** Fits a cursor with the longest keys for each of 512 partitions. */
     public static final int MAX_PULL_BYTES = 1_100 << 10;
@@ -43,6 +47,7 @@ public final class LinkEndpoints {
 
     /** A recovered cluster offers nothing until its operator has applied the plan again. */
     public Future<ApiResponse> offer(ApiRequest request) {
+        requireKnownFormat(request);
         String cluster = SiteAccess.local(backend).cluster();
         return records.offer()
                 .map(stored -> stored.value().proposal().cluster().equals(cluster) ? stored.value() : SiteOffer.NONE)
@@ -51,6 +56,7 @@ public final class LinkEndpoints {
     }
 
     public Future<ApiResponse> pull(ApiRequest request) {
+        requireKnownFormat(request);
         PullSource.Request pull = parse(request.body());
         SiteLinks.LocalSite site = SiteAccess.local(backend);
         return records.offer()
@@ -63,6 +69,20 @@ public final class LinkEndpoints {
                 })
                 .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
                 .recover(SiteAccess::unavailable);
+    }
+
+    /** A later release falls back to one of the listed formats, so the type and the field must stay. */
+    private static void requireKnownFormat(ApiRequest request) {
+        long format =
+                RequestFieldParser.integer(FORMAT, request.query().get(FORMAT).orElse(""), 1, Integer.MAX_VALUE);
+        if (format != SiteCodec.FORMAT) {
+            throw new ProblemException(
+                            ProblemType.UNKNOWN_LINK_FORMAT,
+                            "The request has link format " + format
+                                    + ", but the site that received it knows only format " + SiteCodec.FORMAT
+                                    + ". Nothing was changed. Upgrade the site with the older release.")
+                    .withField("formats", List.of(SiteCodec.FORMAT));
+        }
     }
 
     private static PullSource.Request parse(byte[] body) {
