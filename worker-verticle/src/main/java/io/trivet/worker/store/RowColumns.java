@@ -34,12 +34,18 @@ final class RowColumns {
 
     /** Reads the columns {@code state} and {@code value}, which start at {@code from}. A null value stays empty. */
     static Row row(io.vertx.sqlclient.Row found, int from) {
-        ByteReader in = new ByteReader(found.getBuffer(from).getBytes());
-        ByteReader.require(in.readByte() == FORMAT, "unknown format of a stored row");
-        Row row = RowCodec.read(in);
+        Row row = state(found.getBuffer(from));
         return found.getValue(from + 1) == null
                 ? row
                 : new Row(row.stamp(), row.state().withValueBytes(bytes(found, from + 1)));
+    }
+
+    static Row state(Buffer column) {
+        ByteReader in = new ByteReader(column.getBytes());
+        ByteReader.require(in.readByte() == FORMAT, "unknown format of a stored row");
+        Row row = RowCodec.read(in);
+        in.requireEnd();
+        return row;
     }
 
     static Bytes bytes(io.vertx.sqlclient.Row found, int at) {

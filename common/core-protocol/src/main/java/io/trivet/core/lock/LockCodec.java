@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 public final class LockCodec {
     public static final String MEDIA_TYPE = "application/vnd.trivet.lock";
 
+    /** A lock of another format counts as an ordinary value, so no operation on locks changes it. */
+    private static final int FORMAT = 1;
+
     private static final int MAX_BYTES = 128 << 10;
     private static final int MIN_ENTRY_BYTES = 19;
 
@@ -33,6 +36,7 @@ public final class LockCodec {
         }
         try {
             ByteReader in = new ByteReader(value.bytes().array());
+            ByteReader.require(in.readByte() == FORMAT, "unknown format of a lock");
             LockState lock = new LockState(
                     in.readList(MIN_ENTRY_BYTES, LockCodec::readHolder),
                     in.readList(MIN_ENTRY_BYTES, LockCodec::readWaiter));
@@ -48,6 +52,7 @@ public final class LockCodec {
             return KeyState.Content.TOMBSTONE;
         }
         ByteWriter out = new ByteWriter();
+        out.writeByte(FORMAT);
         out.writeList(lock.holders(), LockCodec::writeHolder);
         out.writeList(lock.waiters(), LockCodec::writeWaiter);
         return new KeyState.Content.Value(Bytes.of(out.toByteArray()), MEDIA_TYPE);
