@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.CodecFuzzing;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
@@ -30,16 +29,6 @@ class HeartbeatCodecTest {
             Heartbeat heartbeat = heartbeat();
             assertEquals(heartbeat, HeartbeatCodec.decode(HeartbeatCodec.encode(heartbeat)));
         }
-    }
-
-    @Test
-    void theFormatDoesNotChange() {
-        Buffer all = Buffer.buffer();
-        for (int i = 0; i < 100; i++) {
-            all.appendBuffer(HeartbeatCodec.encode(heartbeat()));
-        }
-
-        assertEquals("e177383bd3a027bc", Long.toHexString(KeyHash.hash(all.getBytes())));
     }
 
     @Test

@@ -72,13 +72,6 @@ class KeyHashTest {
         assertEquals(KeyHash.hash(bytes), KeyHash.hash(padded, 17, 100, 0));
     }
 
-    @ParameterizedTest
-    @CsvSource({"'', 119, 934", "a, 105, 821", "user:1, 108, 850", "user:2, 25, 201", "order/4711, 98, 767"})
-    void partitionsOfSomeKeysNeverChange(String key, int of128, int of1000) {
-        assertEquals(of128, KeyHash.partition(key.getBytes(UTF_8), 128));
-        assertEquals(of1000, KeyHash.partition(key.getBytes(UTF_8), 1000));
-    }
-
     @Test
     void aPartitionIsTheUnsignedHighHalfOfTheProduct() {
         Random random = new Random(1);

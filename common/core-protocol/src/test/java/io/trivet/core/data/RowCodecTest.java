@@ -78,12 +78,6 @@ class RowCodecTest {
         assertTrue(fifty - one <= 49 * 25, "49 more entries take " + (fifty - one) + " bytes");
     }
 
-    /** Databases store this format. If this test has to change, the format needs a new number. */
-    @Test
-    void theStoredFormatDoesNotChange() {
-        assertEquals(0x6732A169B43E2842L, KeyHash.hash(pack(busyKey(3))));
-    }
-
     private static byte[] pack(RecentOperations recent) {
         Row row = TestRows.entry("key", 1, 1, "value").row();
         return RowCodec.pack(new Row(row.stamp(), row.state().withRecentOperations(recent)));

@@ -39,7 +39,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static Bytes decodeToken(String token) {
+    static Bytes decodeToken(String token) {
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(token);
             boolean valid = bytes.length > 1

@@ -66,7 +66,7 @@ public final class CausalSessions {
         };
     }
 
-    private static List<CausalRequest.Token> parse(String header) {
+    static List<CausalRequest.Token> parse(String header) {
         List<CausalRequest.Token> tokens = new ArrayList<>();
         for (String text : header.equals(NEW) ? new String[0] : header.split(",", MAX_TOKENS)) {
             Matcher token = TOKEN.matcher(text);
@@ -77,6 +77,10 @@ public final class CausalSessions {
                     new SiteId(token.group(1), Integer.parseInt(token.group(2))), Long.parseLong(token.group(3))));
         }
         return tokens;
+    }
+
+    static String format(CausalRequest.Token token) {
+        return token.site() + ":" + token.round();
     }
 
     private static ProblemException malformed(String rule) {
@@ -120,7 +124,7 @@ public final class CausalSessions {
             return new CausalRequest(this::send, scheduler, plan, self.get(), LinkSettings.DEFAULTS, waitMillis)
                     .run(operation, past)
                     .map(result -> {
-                        next = result.token().map(token -> token.site() + ":" + token.round());
+                        next = result.token().map(CausalSessions::format);
                         return result.result();
                     });
         }

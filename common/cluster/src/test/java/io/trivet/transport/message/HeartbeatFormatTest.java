@@ -1,0 +1,39 @@
+package io.trivet.transport.message;
+
+import static io.trivet.fixture.FixedValues.BALLOT;
+import static io.trivet.fixture.FixedValues.LINEAGE;
+import static io.trivet.fixture.FixedValues.OLDER_BALLOT;
+
+import io.trivet.fixture.SampleFile;
+import io.trivet.fixture.SampleFormat;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class HeartbeatFormatTest {
+    private static final SampleFormat<Heartbeat> FORMAT =
+            SampleFormat.ofBuffers(HeartbeatCodec::encode, HeartbeatCodec::decode);
+
+    @Test
+    void heartbeats() throws IOException {
+        SampleFile file = new SampleFile(1, "heartbeats");
+        file.addEach(FORMAT, "role", Heartbeat.Role.values(), role -> heartbeat(role, Heartbeat.Status.HEALTHY));
+        file.addEach(FORMAT, "status", Heartbeat.Status.values(), status -> heartbeat(Heartbeat.Role.WORKER, status));
+        file.verify(Heartbeat.class);
+    }
+
+    private static Heartbeat heartbeat(Heartbeat.Role role, Heartbeat.Status status) {
+        return new Heartbeat(
+                new Heartbeat.Node(role, "w1", "session", OptionalInt.of(3), 2, "http://w1:8000", "east", "1.0.0"),
+                Optional.of(new UUID(1, 2)),
+                Optional.of(LINEAGE),
+                40,
+                new Heartbeat.PartitionReport(Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8),
+                new Heartbeat.StoreReport(status, "reason", 900, 10, 11),
+                12,
+                13);
+    }
+}

@@ -1,0 +1,190 @@
+package io.trivet.transport.message;
+
+import static io.trivet.fixture.FixedValues.BALLOT;
+import static io.trivet.fixture.FixedValues.CONFIG;
+import static io.trivet.fixture.FixedValues.CURSOR;
+import static io.trivet.fixture.FixedValues.EU;
+import static io.trivet.fixture.FixedValues.FULL_ROW;
+import static io.trivet.fixture.FixedValues.ID;
+import static io.trivet.fixture.FixedValues.INTENT_NAME;
+import static io.trivet.fixture.FixedValues.KEY;
+import static io.trivet.fixture.FixedValues.OLDER_OPERATION;
+import static io.trivet.fixture.FixedValues.OLDER_STAMP;
+import static io.trivet.fixture.FixedValues.OPERATION;
+import static io.trivet.fixture.FixedValues.OTHER_KEY;
+import static io.trivet.fixture.FixedValues.PLAN;
+import static io.trivet.fixture.FixedValues.STAMP;
+import static io.trivet.fixture.FixedValues.TIME;
+import static io.trivet.fixture.FixedValues.TOMBSTONE;
+import static io.trivet.fixture.FixedValues.VALUE;
+
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupRequest.Step;
+import io.trivet.core.consensus.protocol.KeySelection;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.data.Verdict;
+import io.trivet.core.link.FeedRequest;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.PrefixSet;
+import io.trivet.core.watch.WatchPosition;
+import io.trivet.fixture.SampleFile;
+import io.trivet.fixture.SampleFormat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Checks a sample of every kind of request between nodes. */
+final class RequestFormatTest {
+    private static final SampleFormat<RpcRequest> FORMAT =
+            SampleFormat.ofFields(RpcCodec::writeRequest, RpcCodec::readRequest);
+
+    private final SampleFile file = new SampleFile(1, "requests");
+
+    @Test
+    void requests() throws IOException {
+        addNodeRequests();
+        addCommands();
+        addReplicaRequests();
+        addOperations();
+        addTransactionSteps();
+        addBackupsAndFeeds();
+        file.verify(RpcRequest.class);
+    }
+
+    private void addNodeRequests() {
+        add("ping", new RpcRequest.Ping());
+        add("get-map", new RpcRequest.GetMap());
+        add("get-facts", new RpcRequest.GetFacts());
+        add("get-clock", new RpcRequest.GetClock());
+        add("get-lineage", new RpcRequest.GetLineage(ID));
+        add("declare-lost", new RpcRequest.DeclareLost(ID, List.of(new UUID(1, 2))));
+        add("take-leadership", new RpcRequest.TakeLeadership(-1));
+        add("transfer-leadership", new RpcRequest.TransferLeadership(5, 3));
+        add("list-keys", new RpcRequest.ListKeys(List.of(5, 200), KEY, OTHER_KEY, 100, true));
+        add("get-stored-row", new RpcRequest.GetStoredRow(5, KEY));
+        add("list-stored-keys", new RpcRequest.ListStoredKeys(KEY, 100, true));
+        List<ChangePoll.PartitionPosition> positions =
+                List.of(new ChangePoll.PartitionPosition(5, new WatchPosition(BALLOT, 9)));
+        add(
+                "poll-changes",
+                new RpcRequest.PollChanges(
+                        new ChangePoll(positions, true, 500, Optional.of(new PrefixSet(List.of(KEY))))));
+    }
+
+    private void addCommands() {
+        addCommand("drain", new AdminCommand.Drain(3));
+        addCommand("undrain", new AdminCommand.Undrain(3));
+        addCommand("remove", new AdminCommand.Remove(3));
+        addCommand("rebalance", new AdminCommand.Rebalance());
+        addCommand("recover", new AdminCommand.Recover(WorkerSet.of(1, 3)));
+        addCommand("conditional", new AdminCommand.Conditional(new AdminCommand.Drain(3), 40));
+    }
+
+    private void addReplicaRequests() {
+        addToReplica("prepare", new ReplicaRequest.Prepare(5, BALLOT, -7, CONFIG));
+        addToReplica(
+                "accept",
+                new ReplicaRequest.Accept(
+                        5, BALLOT, List.of(new Row.Entry(KEY, FULL_ROW), new Row.Entry(OTHER_KEY, TOMBSTONE))));
+        addToReplica("read", new ReplicaRequest.Read(5, BALLOT, List.of(KEY, OTHER_KEY)));
+        addToReplica("confirm", new ReplicaRequest.Confirm(List.of(new ReplicaRequest.PartitionBallot(5, BALLOT))));
+        addToReplica("purge", new ReplicaRequest.Purge(5, BALLOT, KEY, OLDER_STAMP));
+        addToReplica("digest", new ReplicaRequest.Digest(5, BALLOT, KEY, 100));
+        addToReplica("read-range", new ReplicaRequest.ReadRange(5, BALLOT, KEY, 100));
+        addToReplica("settle", new ReplicaRequest.Settle(5, BALLOT, 900));
+        addToReplica("probe-leader", new ReplicaRequest.ProbeLeader(5, true));
+        addToReplica("list-all", new ReplicaRequest.ListKeys(5, BALLOT, new KeySelection.All(KEY), 100));
+        addToReplica("list-unsettled", new ReplicaRequest.ListKeys(5, BALLOT, new KeySelection.Unsettled(KEY), 100));
+        addToReplica("list-due", new ReplicaRequest.ListKeys(5, BALLOT, new KeySelection.Due(TIME, 8, KEY), 100));
+    }
+
+    private void addOperations() {
+        addAction("get", new Action.Get(1_000, false));
+        addAction("get-even-if-deleted", new Action.Get(1_000, true));
+        addAction("put", new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.empty()));
+        addAction("restore", new Action.Put(VALUE.bytes(), "", 0, Optional.of(new Action.Saved(7, TIME))));
+        addAction("delete", new Action.Delete());
+        addAction("increment", new Action.Increment(-1, 60_000, 100));
+        addAction("touch", new Action.Touch(60_000));
+        addAction("acquire", new Action.Acquire(ID, "owner", 3, 5_000, 400));
+        addAction("renew", new Action.Renew(ID));
+        addAction("release", new Action.Release(ID));
+        addAction("abandon", new Action.Abandon(ID, 40));
+        addAction("causal", new Action.Causal(new Action.Delete(), 12));
+        addAction("merge", new Action.Merge(Bytes.utf8("pulled")));
+        Precondition condition =
+                new Precondition(new Precondition.Match.Tags(List.of(STAMP)), Precondition.Match.ANY, 7);
+        add("execute.conditional", execute(new Action.Delete(), condition, true));
+    }
+
+    private void addTransactionSteps() {
+        TransactionStep.Query query = new TransactionStep.Query(
+                List.of(new Condition.Held(KEY, ID), new Condition.Matches(KEY, Precondition.ifAbsent())), 1_000);
+        addAction(
+                "write-intent",
+                new TransactionStep.WriteIntent(
+                        9, 500, Optional.of(INTENT_NAME), Optional.of(new Action.Delete()), query));
+        addAction("inspect", new TransactionStep.Inspect(query, true));
+        addAction("resolve", new TransactionStep.Resolve(STAMP, true));
+        file.addEach(
+                FORMAT,
+                "execute.decide",
+                Verdict.Kind.values(),
+                kind -> execute(
+                        new TransactionStep.Decide(STAMP, Optional.of(new Verdict(kind, 7)), List.of(INTENT_NAME)),
+                        Precondition.NONE,
+                        false));
+    }
+
+    private void addBackupsAndFeeds() {
+        addBackup("start", new Step.Start(KEY));
+        addBackup("copy", new Step.Copy(KEY, 100));
+        addBackup("take-changes", new Step.TakeChanges(1_000, true, 50));
+        addBackup("check", new Step.Check());
+        addBackup("end", new Step.End());
+        addBackup("raise-fencing-floor", new Step.RaiseFencingFloor(900));
+        add("feed.install", new RpcRequest.Feed(new FeedRequest.Install(5, PLAN, EU)));
+        add("feed.read", new RpcRequest.Feed(new FeedRequest.Read(5, -1, CURSOR)));
+        add(
+                "feed.acknowledge",
+                new RpcRequest.Feed(new FeedRequest.Acknowledge(5, -1, EU, new PartitionSharing.Receipt(BALLOT, 12))));
+    }
+
+    private void add(String name, RpcRequest request) {
+        file.add(FORMAT, name, request);
+    }
+
+    private void addCommand(String name, AdminCommand command) {
+        add("command." + name, new RpcRequest.RunCommand(command));
+    }
+
+    private void addToReplica(String name, ReplicaRequest request) {
+        add("replica." + name, new RpcRequest.ToReplica(request));
+    }
+
+    private void addBackup(String name, Step step) {
+        add("backup." + name, new RpcRequest.Backup(new BackupRequest(5, ID, 6, TIME, 8, step)));
+    }
+
+    private void addAction(String name, Action action) {
+        add("execute." + name, execute(action, Precondition.NONE, false));
+    }
+
+    private static RpcRequest execute(Action action, Precondition condition, boolean failover) {
+        Operation operation = new Operation(OPERATION, KEY, action, condition, 14, 15, OLDER_OPERATION);
+        return new RpcRequest.Execute(new OperationRequest(5, operation, !failover, failover, 0, 40));
+    }
+}

@@ -1,0 +1,97 @@
+package io.trivet.core.data;
+
+import static io.trivet.fixture.FixedValues.FULL_ROW;
+import static io.trivet.fixture.FixedValues.KEY;
+import static io.trivet.fixture.FixedValues.OLDER_STAMP;
+import static io.trivet.fixture.FixedValues.OPERATION;
+import static io.trivet.fixture.FixedValues.ROW;
+import static io.trivet.fixture.FixedValues.STAMP;
+import static io.trivet.fixture.FixedValues.TIME;
+import static io.trivet.fixture.FixedValues.TOMBSTONE;
+import static io.trivet.fixture.FixedValues.reply;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.trivet.fixture.SampleFile;
+import io.trivet.fixture.SampleFormat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the samples of rows, of the records within rows, and of the hashes that databases store. */
+final class RowFormatTest {
+    private static final SampleFormat<Row> ROWS = SampleFormat.ofFields(RowCodec::write, RowCodec::read);
+
+    @Test
+    void rows() throws IOException {
+        SampleFile file = new SampleFile(1, "rows");
+        file.add(ROWS, "plain", ROW);
+        file.add(ROWS, "tombstone", TOMBSTONE);
+        file.add(ROWS, "full", FULL_ROW);
+        file.addEach(ROWS, "reply", WriteReply.Kind.values(), kind -> rowWith(reply(kind)));
+        file.addEach(
+                through(
+                        decision -> rowWith(decision.toReply()),
+                        row -> Decision.of(
+                                row.state().recent().operations().get(0).reply())),
+                "decision",
+                Verdict.Kind.values(),
+                kind -> new Decision(STAMP, new Verdict(kind, 4)));
+        file.add(
+                through(
+                        watermark -> new Row(STAMP, watermark.toState(TIME)),
+                        row -> PurgeWatermark.of(Optional.of(row))),
+                "watermark",
+                new PurgeWatermark(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites")));
+        file.verify(Row.class);
+    }
+
+    private static <T> SampleFormat<T> through(Function<T, Row> toRow, Function<Row, T> fromRow) {
+        return new SampleFormat<>(toRow.andThen(ROWS.encode()), ROWS.decode().andThen(fromRow));
+    }
+
+    private static Row rowWith(WriteReply reply) {
+        List<RecentOperations.Entry> entries = List.of(new RecentOperations.Entry(OPERATION, 1, 2, reply));
+        return new Row(STAMP, TOMBSTONE.state().withRecentOperations(new RecentOperations(entries, OperationId.NONE)));
+    }
+
+    /** A later release can use these flags for new fields. */
+    @ParameterizedTest
+    @ValueSource(ints = {0x20, 0x40, 0x80})
+    void rejectsUnusedFlags(int flag) {
+        byte[] bytes = RowCodec.pack(ROW);
+        bytes[0] |= (byte) flag;
+
+        assertThrows(IllegalArgumentException.class, () -> RowCodec.unpack(bytes));
+    }
+
+    @Test
+    void hashes() throws IOException {
+        SampleFile file = new SampleFile(1, "hashes");
+        file.addResult("digest.full", digest(KEY, FULL_ROW, 0));
+        // The four digests below come from an independent implementation.
+        Row.Entry entry = TestRows.entry("key", 3, 9, "value");
+        file.addResult("digest.plain", digest(entry.key(), entry.row(), 0));
+        file.addResult("digest.seeded", digest(entry.key(), entry.row(), 1));
+        file.addResult(
+                "digest.tombstone",
+                digest(entry.key(), TestRows.tombstone("key", 3, 9).row(), 0));
+        file.addResult(
+                "digest.absent", digest(Bytes.EMPTY, new Row(RowStamp.NONE, KeyState.absent(0, OperationId.NONE)), 0));
+        for (String key : List.of("", "a", "user:1", "user:2", "order/4711")) {
+            for (int partitions : List.of(128, 1_000)) {
+                file.addResult(
+                        "partition-of-" + partitions + "." + key,
+                        KeyHash.partition(Bytes.utf8(key).array(), partitions));
+            }
+        }
+        file.verify();
+    }
+
+    private static String digest(Bytes key, Row row, long seed) {
+        return Long.toHexString(RowDigest.of(key, row, seed));
+    }
+}

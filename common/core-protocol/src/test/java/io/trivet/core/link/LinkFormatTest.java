@@ -1,0 +1,74 @@
+package io.trivet.core.link;
+
+import static io.trivet.fixture.FixedValues.BALLOT;
+import static io.trivet.fixture.FixedValues.CURSOR;
+import static io.trivet.fixture.FixedValues.EU;
+import static io.trivet.fixture.FixedValues.PAGE;
+import static io.trivet.fixture.FixedValues.TIME;
+import static io.trivet.fixture.FixedValues.US;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.sites.SiteCodec;
+import io.trivet.fixture.SampleFile;
+import io.trivet.fixture.SampleFormat;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Checks the samples of the messages between sites, and of the stored state of their links. */
+final class LinkFormatTest {
+
+    private static <T> SampleFormat<T> format(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {
+        return SampleFormat.ofBytes(value -> SiteCodec.encode(value, write), bytes -> SiteCodec.decode(bytes, read));
+    }
+
+    @Test
+    void links() throws IOException {
+        SampleFile file = new SampleFile(1, "links");
+        file.add(
+                format(LinkCodec::writePull, LinkCodec::readPull),
+                "pull",
+                new PullSource.Request(5, -1, EU, "cluster-a", US, List.of(FeedCursor.START, CURSOR)));
+        file.add(
+                format(LinkCodec::writePulled, LinkCodec::readPulled),
+                "pulled",
+                new PullSource.Response(12, List.of(BALLOT), 128, new TreeMap<>(Map.of(3, PAGE)), Optional.of("late")));
+        file.add(
+                format((out, progress) -> progress.write(out), LinkProgress::read),
+                "progress",
+                new LinkProgress(5, 12, List.of(new LinkProgress.Position(CURSOR, 13))));
+        file.addEach(
+                format((out, report) -> report.write(out), SiteReport::read),
+                "report",
+                SiteReport.State.values(),
+                state -> new SiteReport(
+                        TIME,
+                        5,
+                        Optional.of("obstacle"),
+                        List.of(new SiteReport.Link(US, state, TIME - 1, Optional.of("error")))));
+        file.addResult("keys-of-records", keysOfRecords());
+        file.verify(PullSource.Request.class, PullSource.Response.class, LinkProgress.class, SiteReport.class);
+    }
+
+    private static List<String> keysOfRecords() {
+        List<String> keys = new ArrayList<>();
+        SiteRecords records = new SiteRecords(request -> {
+            keys.add(HexFormat.of().formatHex(request.key().array()));
+            return Future.failedFuture("only the key counts");
+        });
+        records.offer();
+        records.report();
+        records.currentRound();
+        records.progress(EU, US);
+        return keys;
+    }
+}

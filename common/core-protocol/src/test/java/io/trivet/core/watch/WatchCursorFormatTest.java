@@ -1,0 +1,27 @@
+package io.trivet.core.watch;
+
+import static io.trivet.fixture.FixedValues.BALLOT;
+import static io.trivet.fixture.FixedValues.NEXT_MAP;
+import static io.trivet.fixture.FixedValues.OLDER_BALLOT;
+
+import io.trivet.fixture.SampleFile;
+import io.trivet.fixture.SampleFormat;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class WatchCursorFormatTest {
+
+    @Test
+    void eventIds() throws IOException {
+        SampleFile file = new SampleFile(1, "watch-ids");
+        // Another build of zlib may compress the same cursor differently.
+        file.addForDecoding(
+                new SampleFormat<>(
+                        WatchCursor::encode, id -> WatchCursor.decode(id, 2).orElseThrow()),
+                "event-id",
+                new WatchCursor(-7, 2, Map.of(0, new WatchPosition(BALLOT, 5), 1, new WatchPosition(OLDER_BALLOT, 6))));
+        file.addResult("cluster-tag", WatchCursor.tagOf(NEXT_MAP));
+        file.verify();
+    }
+}
