@@ -35,8 +35,8 @@ final class JavaApiTest {
     /** Only Trivet implements these interfaces, so they may get new methods. All others are for users to implement. */
     private static final Pattern IMPLEMENTED_BY_TRIVET =
             Pattern.compile("api\\.(KeyValue|KeyVersions\\.Version|TransactionResult)"
-                    + "|client\\.(BackupDownload|Batch|KeyView|KeyWatch|LeaderElection(\\.Observation)?|Lease|LockRequest"
-                    + "|Transaction|TrivetAdmin|TrivetClient|TrivetLock)");
+                    + "|client\\.(BackupDownload|Batch|KeyView|KeyWatch|LeaderElection(\\.Observation)?|Lease"
+                    + "|LockRequest|Transaction|TrivetAdmin|TrivetClient|TrivetLock)");
 
     private static final Pattern USUAL_PACKAGE =
             Pattern.compile("\\b(io\\.trivet\\.|java(\\.[a-z]+)+\\.(?=[A-Z])|io\\.)");
