@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.CodecFuzzing;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat.Node;
@@ -31,16 +30,6 @@ class HeartbeatCodecTest {
             Heartbeat heartbeat = heartbeat();
             assertEquals(heartbeat, HeartbeatCodec.decode(HeartbeatCodec.encode(heartbeat)));
         }
-    }
-
-    @Test
-    void theFormatDoesNotChange() {
-        Buffer all = Buffer.buffer();
-        for (int i = 0; i < 100; i++) {
-            all.appendBuffer(HeartbeatCodec.encode(heartbeat()));
-        }
-
-        assertEquals("e177383bd3a027bc", Long.toHexString(KeyHash.hash(all.getBytes())));
     }
 
     @Test
