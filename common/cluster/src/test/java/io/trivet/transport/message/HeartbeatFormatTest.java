@@ -1,10 +1,10 @@
 package io.trivet.transport.message;
 
-import io.trivet.core.upgrade.Release;
 import static io.trivet.fixture.FixedValues.BALLOT;
 import static io.trivet.fixture.FixedValues.LINEAGE;
 import static io.trivet.fixture.FixedValues.OLDER_BALLOT;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class HeartbeatFormatTest {
     private static final Release RELEASE = new Release("1.1.0", 1, 2);
-private static final SampleFormat<Heartbeat> FORMAT =
+    private static final SampleFormat<Heartbeat> FORMAT =
             SampleFormat.ofBuffers(HeartbeatCodec::encode, HeartbeatCodec::decode);
 
     @Test
@@ -24,7 +24,10 @@ private static final SampleFormat<Heartbeat> FORMAT =
         SampleFile file = new SampleFile(1, "heartbeats");
         file.addEach(FORMAT, "role", Heartbeat.Role.values(), role -> heartbeat(role, Heartbeat.Status.HEALTHY));
         file.addEach(FORMAT, "status", Heartbeat.Status.values(), status -> heartbeat(Heartbeat.Role.WORKER, status));
-        file.add(SampleFormat.ofBuffers(HeartbeatCodec::encode, HeartbeatCodec::decodeHeader), "header-only", new Heartbeat.Header("w1", RELEASE, Optional.empty()));
+        file.add(
+                SampleFormat.ofBuffers(HeartbeatCodec::encode, HeartbeatCodec::decodeHeader),
+                "header-only",
+                new Heartbeat.Header("w1", RELEASE, Optional.empty()));
         file.verify(Heartbeat.class);
     }
 

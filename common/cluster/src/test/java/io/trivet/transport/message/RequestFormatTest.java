@@ -90,7 +90,7 @@ final class RequestFormatTest {
         addCommand("remove", new AdminCommand.Remove(3));
         addCommand("rebalance", new AdminCommand.Rebalance());
         addCommand("finalize-upgrade", new AdminCommand.FinalizeUpgrade());
-addCommand("recover", new AdminCommand.Recover(WorkerSet.of(1, 3)));
+        addCommand("recover", new AdminCommand.Recover(WorkerSet.of(1, 3)));
         addCommand("conditional", new AdminCommand.Conditional(new AdminCommand.Drain(3), 40));
     }
 
