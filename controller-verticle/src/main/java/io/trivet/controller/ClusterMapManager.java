@@ -1,5 +1,6 @@
 package io.trivet.controller;
 
+import java.util.function.Consumer;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
@@ -57,7 +58,8 @@ final class ClusterMapManager {
     private final BallotGenerator ballots;
     private final CommandOrder order = new CommandOrder();
     private Optional<ReplicatedClusterMap> leadership = Optional.empty();
-    private long publishedAt;
+    private Consumer<String> exitAsMisfit = reason -> {};
+private long publishedAt;
     private boolean changing;
     private boolean stopped;
 
@@ -84,7 +86,9 @@ final class ClusterMapManager {
         this.ballots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
     }
 
-    void start() {
+    /** @param exit gets the reason if this release does not fit the chosen map */
+    void start(Consumer<String> exit) {
+        exitAsMisfit = exit;
         maps.onNewer(map -> leadership.ifPresent(current -> current.reconfigure(map.mapVoters())));
         tick();
     }
@@ -151,7 +155,11 @@ final class ClusterMapManager {
 
     private Future<Optional<ClusterMap>> change(
             ReplicatedClusterMap replicatedMap, UnaryOperator<Optional<ClusterMap>> change) {
-        return replicatedMap.update(change).onSuccess(chosen -> chosen.ifPresent(this::announce));
+        return replicatedMap.update(change).onSuccess(chosen -> chosen.ifPresent(this::announce)).onFailure(cause -> {
+            if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
+                exitAsMisfit.accept(cause.getMessage());
+            }
+        });
     }
 
     private void announce(ClusterMap map) {

@@ -68,7 +68,7 @@ final class ControllerServer implements LineageSource {
                 .compose(free -> server.listen())
                 .compose(listening -> membership.join(this::heartbeat))
                 .onFailure(this::exitIfPermanent)
-                .onSuccess(joined -> mapManager.start())
+                .onSuccess(joined -> mapManager.start(membership::exitAsMisfit))
                 .onSuccess(joined -> sites.start())
                 .onSuccess(joined -> console.start());
     }

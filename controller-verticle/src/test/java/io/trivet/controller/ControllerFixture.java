@@ -1,5 +1,6 @@
 package io.trivet.controller;
 
+import org.junit.jupiter.api.Assertions;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
@@ -49,7 +50,7 @@ final class ControllerFixture {
             mapManager = new ClusterMapManager(
                     maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
-            mapManager.start();
+            mapManager.start(Assertions::fail);
         }
 
         ClusterMap map() {

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "%nExamples:",
             "  sudo trivet refill --config /etc/trivet/worker.json",
             "  docker compose exec w1 /trivet/run refill",
-            "%nExit codes: 0 emptied, 1 refused or failed, 2 wrong usage."
+            "%nExit codes: 0 emptied, 1 refused or failed, 2 wrong usage, 3 wrong release."
         })
 public final class RefillCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 100;

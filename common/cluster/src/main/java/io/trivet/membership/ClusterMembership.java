@@ -1,5 +1,7 @@
 package io.trivet.membership;
 
+import java.util.Collections;
+import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.upgrade.Release;
 import io.trivet.transport.cluster.ClusterConnection;
@@ -48,6 +50,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     private static final long PING_TIMEOUT_MILLIS = 2_000;
     private static final long MISFIT_JOIN_MILLIS = 15_000;
     private static final long MISFIT_SEND_MILLIS = 500;
+    private static final int MISFIT_HEADERS = 6;
 
     private final Vertx vertx;
     private final String name;
@@ -172,8 +175,10 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
             observing
                     .orElseGet(this::observe)
                     .timeout(MISFIT_JOIN_MILLIS, TimeUnit.MILLISECONDS)
-                    .onSuccess(joined -> connection.publish(EventBusAddresses.HEARTBEATS, header))
-                    .compose(sent -> scheduler.delay(MISFIT_SEND_MILLIS))
+                    .compose(joined -> FutureSequence.forEach(Collections.nCopies(MISFIT_HEADERS, header), copy -> {
+                        connection.publish(EventBusAddresses.HEARTBEATS, copy);
+                        return scheduler.delay(MISFIT_SEND_MILLIS);
+                    }))
                     .onComplete(any -> processExit.exit(ProcessExit.NEEDS_OPERATOR, reason));
         }
     }
@@ -199,7 +204,6 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
     }
 
     private void receiveHeartbeat(Heartbeat heartbeat) {
-
         nodeList.onHeartbeat(heartbeat);
         nodeList.snapshot().bySession(heartbeat.node().session()).ifPresent(node -> {
             if (relays.wasRecentlyRelayed(node.address(EventBusAddresses.RELAY_ENDPOINT))) {

@@ -13,11 +13,16 @@ import org.slf4j.LoggerFactory;
 final class HeartbeatFilter {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatFilter.class);
 
+    /** A single sender may only have missed a finalization. Several seconds of heartbeats show that none took place. */
+    static final int MAX_OLDER_HEARTBEATS = 20;
+
     private final Release own;
     private final Supplier<Optional<ClusterMap>> map;
     private final Consumer<String> exit;
 
     private boolean foreignNodeLogged;
+    private Optional<String> lastRefused = Optional.empty();
+    private int olderHeartbeats;
 
     /** @param exit gets the reason if this node does not fit the cluster */
     HeartbeatFilter(Release own, Supplier<Optional<ClusterMap>> map, Consumer<String> exit) {
@@ -36,13 +41,28 @@ final class HeartbeatFilter {
         }
         // Either node may have missed a finalization, and the cluster version never falls.
         int version = Math.max(versionOf(known), versionOf(sender.cluster()));
-        boolean senderFits = sender.release().fits(version);
-        if (senderFits && !own.fits(version)) {
-            exit.accept(own.explainMisfit("this node", version, sender.release().name()));
-        } else if (!senderFits && own.fits(version)) {
+        if (!own.fits(version)) {
+            boolean certain = version > own.highest() || ++olderHeartbeats >= MAX_OLDER_HEARTBEATS;
+            if (certain && sender.release().fits(version)) {
+                exit.accept(own.explainMisfit("this node", version, sender.release().name()));
+            }
+            return false;
+        }
+        if (!sender.release().fits(version)) {
+            logRefusal(sender, version);
+            return false;
+        }
+        olderHeartbeats = version == Release.NO_CLUSTER ? olderHeartbeats : 0;
+        lastRefused = lastRefused.filter(name -> !name.equals(sender.name()));
+        return true;
+    }
+
+    /** A refused node repeats its header. */
+    private void logRefusal(Heartbeat.Header sender, int version) {
+        if (!lastRefused.equals(Optional.of(sender.name()))) {
+            lastRefused = Optional.of(sender.name());
             LOG.warn("Refusing a node: {}", sender.release().explainMisfit(sender.name(), version, own.name()));
         }
-        return senderFits && own.fits(version);
     }
 
     private static int versionOf(Optional<Heartbeat.Cluster> cluster) {

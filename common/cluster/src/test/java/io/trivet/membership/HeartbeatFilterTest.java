@@ -53,7 +53,11 @@ class HeartbeatFilterTest {
 
     @Test
     void aNodeThatSkipsAReleaseExits() {
-        assertFalse(admits(THIRD, Release.NO_CLUSTER, FIRST, 1));
+        HeartbeatFilter filter = new HeartbeatFilter(THIRD, Optional::empty, exits::add);
+        for (int i = 0; i < HeartbeatFilter.MAX_OLDER_HEARTBEATS; i++) {
+            assertEquals(List.of(), exits, "the sender may only have missed the finalization");
+            assertFalse(filter.admits(new Heartbeat.Header("w1", SECOND, Optional.of(Heartbeat.Cluster.of(MAP)))));
+        }
         assertTrue(exits.get(0).contains("Upgrade one release at a time"), exits::toString);
     }
 

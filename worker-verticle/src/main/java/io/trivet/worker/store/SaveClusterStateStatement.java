@@ -18,8 +18,7 @@ import java.util.UUID;
 final class SaveClusterStateStatement implements FencedStatement {
     static final String SQL = Fence.WRITE_GUARD + """
             , n as (
-              update node set map_version = $4, map = $5, cluster_version = greatest(cluster_version, $10),
-                release = case when cluster_version < $10 then $11 else release end
+              update node set map_version = $4, map = $5, cluster_version = greatest(cluster_version, $10)
               from f where map_version < $4
             ), l as (
               insert into lives
@@ -65,7 +64,7 @@ final class SaveClusterStateStatement implements FencedStatement {
                 .addValue(seen.stream().map(DatabaseLineage::nonce).toArray(Long[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::commitCount).toArray(Long[]::new))
                 .addValue(map.map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER))
-                .addValue(Release.OWN.name());
+                ;
     }
 
     @Override

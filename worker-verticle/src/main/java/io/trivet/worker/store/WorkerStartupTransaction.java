@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
@@ -27,7 +28,7 @@ final class WorkerStartupTransaction {
     private static final String LANE_COMMITS = "select beat from fences where lane < $1 order by lane";
 
     private static final String ALL_COMMITS = "select lane, beat from fences";
-    private static final String COUNT_START = "update node set incarnation = incarnation + 1, nonce = $1 returning map";
+    private static final String COUNT_START = "update node set incarnation = incarnation + 1, nonce = $1, release = $2 returning map";
 
     private static final String SEEN_LINEAGES = "select * from lives";
 
@@ -55,7 +56,7 @@ final class WorkerStartupTransaction {
         return Fence.raiseAll(connection, lanes)
                 .compose(raised -> run(ALL_COMMITS)
                         .onSuccess(found -> found.forEach(row -> commitCounts.put(row.getInteger(0), row.getLong(1)))))
-                .compose(done -> run(COUNT_START, nonce))
+                .compose(done -> run(COUNT_START, nonce, Release.OWN.name()))
                 .compose(counted -> read(map(counted)));
     }
 

@@ -3,8 +3,8 @@
 
 -- One row: the database's identity, its number of starts (incarnation), and the newest saved cluster map.
 -- timeline is the last PostgreSQL timeline that the worker has accepted; see FailoverCheck.java.
--- schema_version counts the scripts that have run. cluster_version is the highest of all saved maps, and release names
--- the release that saved it. Every release reads these three columns before it changes anything, so they never change.
+-- schema_version counts the scripts that have run. cluster_version is the highest of all saved maps, and release is
+-- the last one to start. Every release reads these three columns before it changes anything, so they never change.
 create table node (
   only_one boolean primary key default true check (only_one),
   schema_version int not null default 0,

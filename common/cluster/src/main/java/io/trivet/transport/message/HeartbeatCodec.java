@@ -97,7 +97,6 @@ public final class HeartbeatCodec {
 
     private static void writeNode(ByteWriter out, Node node) {
         out.writeByte(ROLES.indexOf(node.role()));
-
         out.writeString(node.session());
         out.writeVarint(node.number().orElse(-1) + 1);
         out.writeVarint(node.lanes());

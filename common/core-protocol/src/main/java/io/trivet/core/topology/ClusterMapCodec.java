@@ -42,6 +42,11 @@ public final class ClusterMapCodec {
         return decode(bytes, Release.OWN);
     }
 
+    /** Reads the map of any release. */
+    public static int clusterVersionOf(byte[] bytes) {
+        return new ByteReader(bytes).readVarint(Integer.MAX_VALUE);
+    }
+
     /** Refuses the map of a cluster version above the reader's, so that an old node can neither use nor change it. */
     public static ClusterMap decode(byte[] bytes, Release reader) {
         ByteReader in = new ByteReader(bytes);

@@ -1,5 +1,6 @@
 package io.trivet.http.site;
 
+import java.util.concurrent.atomic.AtomicReference;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sites.SiteId;
@@ -21,10 +22,21 @@ import java.util.stream.Stream;
 
 /** Tells a client where to send a write that this site has declined. The leader's answer does not name the home. */
 public final class HomeAdvice {
-    private final SiteRecords records;
+    private final Supplier<Future<SiteOffer>> offer;
 
     public HomeAdvice(Backend backend) {
-        this.records = SiteAccess.records(backend);
+        SiteRecords records = SiteAccess.records(backend);
+        this.offer = () -> records.offer().map(stored -> stored.value());
+    }
+
+    private HomeAdvice(Supplier<Future<SiteOffer>> offer) {
+        this.offer = offer;
+    }
+
+    /** Returns advice that reads the plan at most once, however many writes of the batch are declined. */
+    public HomeAdvice forOneBatch() {
+        AtomicReference<Future<SiteOffer>> read = new AtomicReference<>();
+        return new HomeAdvice(() -> read.updateAndGet(known -> known == null ? offer.get() : known));
     }
 
     public Route.Endpoint addTo(Route.Endpoint endpoint) {
@@ -54,8 +66,8 @@ public final class HomeAdvice {
             return Future.failedFuture(cause);
         }
         ProblemException declined = (ProblemException) cause;
-        return records.offer()
-                .map(stored -> explain(declined, writtenKeys.get(), stored.value()))
+        return offer.get()
+.map(stored -> explain(declined, writtenKeys.get(), stored))
                 .otherwise(declined)
                 .compose(Future::failedFuture);
     }

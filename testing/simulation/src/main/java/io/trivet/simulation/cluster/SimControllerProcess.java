@@ -150,20 +150,17 @@ final class SimControllerProcess {
                 time,
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
-                new SimulationListener(cluster, node) {
-                    /** A controller with the previous release must fail to read the finalized map. */
-                    @Override
-                    public void onInternalError(int partition, Throwable bug) {
-                        if (!String.valueOf(bug.getMessage()).contains("unknown cluster version")) {
-                            super.onInternalError(partition, bug);
-                        }
-                    }
-                });
+                new SimulationListener(cluster, node));
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, release);
         replicatedMap = Optional.of(attempt);
         attempt.elected()
                 .compose(elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
-                .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen));
+                .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen))
+                .onFailure(cause -> {
+                    if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
+                        exitAsMisfit();
+                    }
+                });
     }
 
     private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {

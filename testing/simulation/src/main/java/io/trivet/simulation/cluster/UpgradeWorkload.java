@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
  * to finalize too early, and to roll back too late.
  */
 final class UpgradeWorkload {
-    static final Release PREVIOUS = new Release("previous", 1, 1);
-    static final Release NEXT = new Release("next", 1, 2);
+    static final Release PREVIOUS = new Release("previous", Release.OWN.lowest(), Release.OWN.highest());
+    static final Release NEXT = new Release("next", PREVIOUS.highest(), PREVIOUS.highest() + 1);
 
     private static final int MAX_POLL_MILLIS = 20;
     private static final int MAX_STEP_MILLIS = 1_500;
@@ -29,7 +29,6 @@ final class UpgradeWorkload {
     }
 
     void start() {
-
         for (Release release : List.of(NEXT, PREVIOUS, NEXT)) {
             steps.add(() -> installEverywhere(release, 0));
         }
