@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import java.util.function.Consumer;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
@@ -29,6 +28,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -59,7 +59,7 @@ final class ClusterMapManager {
     private final CommandOrder order = new CommandOrder();
     private Optional<ReplicatedClusterMap> leadership = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
-private long publishedAt;
+    private long publishedAt;
     private boolean changing;
     private boolean stopped;
 
@@ -155,11 +155,14 @@ private long publishedAt;
 
     private Future<Optional<ClusterMap>> change(
             ReplicatedClusterMap replicatedMap, UnaryOperator<Optional<ClusterMap>> change) {
-        return replicatedMap.update(change).onSuccess(chosen -> chosen.ifPresent(this::announce)).onFailure(cause -> {
-            if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
-                exitAsMisfit.accept(cause.getMessage());
-            }
-        });
+        return replicatedMap
+                .update(change)
+                .onSuccess(chosen -> chosen.ifPresent(this::announce))
+                .onFailure(cause -> {
+                    if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
+                        exitAsMisfit.accept(cause.getMessage());
+                    }
+                });
     }
 
     private void announce(ClusterMap map) {

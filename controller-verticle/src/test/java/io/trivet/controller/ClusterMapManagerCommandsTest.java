@@ -9,6 +9,7 @@ import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo.State;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.RpcResponse.CommandResult;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
@@ -54,6 +55,18 @@ final class ClusterMapManagerCommandsTest {
         assertEquals(
                 Status.DONE, execute(controller, new AdminCommand.Undrain(3)).status());
         assertEquals(State.ACTIVE, state(3));
+    }
+
+    @Test
+    void aControllerExitsIfTheChosenMapIsTooNew() {
+        // A command stores the controller's own map if that is newer than the chosen one.
+        controller.maps.offer(controller
+                .map()
+                .nextVersion()
+                .raiseClusterVersion(Release.OWN.highest() + 1)
+                .build());
+        execute(controller, new AdminCommand.Drain(3));
+        assertTrue(controller.exits.toString().contains("an upgrade was finalized"), controller.exits::toString);
     }
 
     @Test

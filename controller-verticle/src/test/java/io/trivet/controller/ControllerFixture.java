@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import org.junit.jupiter.api.Assertions;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMapTracker;
@@ -30,6 +29,7 @@ final class ControllerFixture {
         final ClusterMapTracker maps = new ClusterMapTracker();
         final InMemoryNode node;
         final ClusterMapManager mapManager;
+        final List<String> exits = new ArrayList<>();
         private int delivered;
 
         private TestController(String name) {
@@ -50,7 +50,7 @@ final class ControllerFixture {
             mapManager = new ClusterMapManager(
                     maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
-            mapManager.start(Assertions::fail);
+            mapManager.start(exits::add);
         }
 
         ClusterMap map() {

@@ -1,6 +1,5 @@
 package io.trivet.membership;
 
-import java.util.Collections;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.upgrade.Release;
@@ -24,6 +23,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +167,7 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
         return observing.get();
     }
 
-    /** Exits because this release does not fit the cluster. The other nodes first get its header, so they log it too. */
+    /** Exits because this release does not fit the cluster. The other nodes first get its header, and log it. */
     public void exitAsMisfit(String reason) {
         if (!misfit) {
             misfit = true;

@@ -44,7 +44,8 @@ final class HeartbeatFilter {
         if (!own.fits(version)) {
             boolean certain = version > own.highest() || ++olderHeartbeats >= MAX_OLDER_HEARTBEATS;
             if (certain && sender.release().fits(version)) {
-                exit.accept(own.explainMisfit("this node", version, sender.release().name()));
+                exit.accept(
+                        own.explainMisfit("this node", version, sender.release().name()));
             }
             return false;
         }

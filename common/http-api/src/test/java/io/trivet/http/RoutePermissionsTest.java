@@ -113,6 +113,7 @@ final class RoutePermissionsTest {
             LINK POST /v1/sites/pull
             ADMIN POST /v1/rebalance
             ADMIN POST /rebalance
+            ADMIN POST /v1/upgrade/finalize
             ADMIN POST /v1/recover {"lost":["w4"]}
             PUBLIC GET /health
             PUBLIC GET /health/live

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Creates and extends a worker's tables, unless this release does not fit the cluster version that they have stored. */
+/** Creates and extends a worker's tables, if this release fits the cluster version that they have stored. */
 final class DatabaseSchema {
     /**
      * Each script runs once. A further script may only add tables, and columns with defaults. The previous release must

@@ -63,8 +63,7 @@ final class SaveClusterStateStatement implements FencedStatement {
                 .addValue(seen.stream().map(DatabaseLineage::incarnation).toArray(Long[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::nonce).toArray(Long[]::new))
                 .addValue(seen.stream().map(DatabaseLineage::commitCount).toArray(Long[]::new))
-                .addValue(map.map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER))
-                ;
+                .addValue(map.map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.upgrade.Release;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
@@ -28,7 +28,8 @@ final class WorkerStartupTransaction {
     private static final String LANE_COMMITS = "select beat from fences where lane < $1 order by lane";
 
     private static final String ALL_COMMITS = "select lane, beat from fences";
-    private static final String COUNT_START = "update node set incarnation = incarnation + 1, nonce = $1, release = $2 returning map";
+    private static final String COUNT_START =
+            "update node set incarnation = incarnation + 1, nonce = $1, release = $2 returning map";
 
     private static final String SEEN_LINEAGES = "select * from lives";
 

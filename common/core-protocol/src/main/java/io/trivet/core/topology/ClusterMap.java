@@ -43,7 +43,7 @@ public record ClusterMap(
      * The small fields of a map.
      *
      * @param clusterVersion selects the formats that all nodes write. It never falls.
-     * @param nextWorkerNumber the number for the next new worker. Numbers are never reused, because ballots contain them.
+     * @param nextWorkerNumber for the next new worker. Numbers are never reused, because ballots contain them.
      * @param recoveredInVersion the version of the last recovery from quorum loss, or {@link #NEVER_RECOVERED}. It is
      *     never cleared, so that a missing write can be explained years later.
      */

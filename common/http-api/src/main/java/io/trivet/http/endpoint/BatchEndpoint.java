@@ -114,8 +114,8 @@ public final class BatchEndpoint implements Endpoint {
                 BatchPacer pacer,
                 RequestMemory.Ticket ticket) {
             this.service = service;
-this.homes = homes.forOneBatch();
-this.caller = caller;
+            this.homes = homes.forOneBatch();
+            this.caller = caller;
             this.batchAudit = batchAudit;
             this.items = items;
             this.pacer = pacer;

@@ -1,6 +1,5 @@
 package io.trivet.http.site;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sites.SiteId;
@@ -17,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -67,7 +67,7 @@ public final class HomeAdvice {
         }
         ProblemException declined = (ProblemException) cause;
         return offer.get()
-.map(stored -> explain(declined, writtenKeys.get(), stored))
+                .map(stored -> explain(declined, writtenKeys.get(), stored))
                 .otherwise(declined)
                 .compose(Future::failedFuture);
     }

@@ -27,7 +27,7 @@ public interface ReplicaStorage {
     /** Applies the write atomically. The future completes when the write is durable. */
     Future<CommitResult> commit(Write write);
 
-    /** Stores the map and its cluster version. This counts as a commit, so no later commit becomes durable without it. */
+    /** Stores the map and its cluster version. No later commit becomes durable without it. */
     Future<Void> saveMap(ClusterMap map);
 
     /** Reads the rows as of some moment after this call, so it sees all commits that have completed. */
