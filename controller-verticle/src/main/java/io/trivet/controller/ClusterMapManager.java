@@ -8,11 +8,13 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.NodeInfo;
 import io.trivet.server.AdminCommandHandler;
@@ -26,6 +28,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,6 +58,7 @@ final class ClusterMapManager {
     private final BallotGenerator ballots;
     private final CommandOrder order = new CommandOrder();
     private Optional<ReplicatedClusterMap> leadership = Optional.empty();
+    private Consumer<String> exitAsMisfit = reason -> {};
     private long publishedAt;
     private boolean changing;
     private boolean stopped;
@@ -82,7 +86,9 @@ final class ClusterMapManager {
         this.ballots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
     }
 
-    void start() {
+    /** @param exit gets the reason if this release does not fit the chosen map */
+    void start(Consumer<String> exit) {
+        exitAsMisfit = exit;
         maps.onNewer(map -> leadership.ifPresent(current -> current.reconfigure(map.mapVoters())));
         tick();
     }
@@ -142,14 +148,21 @@ final class ClusterMapManager {
                         maintenance.mapVotersSynced(ballot.epoch());
                     }
                 });
-        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots);
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, Release.OWN);
         leadership = Optional.of(attempt);
         return attempt;
     }
 
     private Future<Optional<ClusterMap>> change(
             ReplicatedClusterMap replicatedMap, UnaryOperator<Optional<ClusterMap>> change) {
-        return replicatedMap.update(change).onSuccess(chosen -> chosen.ifPresent(this::announce));
+        return replicatedMap
+                .update(change)
+                .onSuccess(chosen -> chosen.ifPresent(this::announce))
+                .onFailure(cause -> {
+                    if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
+                        exitAsMisfit.accept(cause.getMessage());
+                    }
+                });
     }
 
     private void announce(ClusterMap map) {
@@ -303,7 +316,10 @@ final class ClusterMapManager {
         Optional<ClusterMap> applyTo(ClusterMap map, ClusterHealth health) {
             try {
                 refusal = Optional.empty();
-                return Optional.of(order.apply(command, map, health)).filter(next -> next != map);
+                ClusterMap next = command instanceof AdminCommand.FinalizeUpgrade
+                        ? new UpgradePlanner(map, discovery.releases()).finalizeUpgrade()
+                        : order.apply(command, map, health);
+                return next == map ? Optional.empty() : Optional.of(next);
             } catch (AdminCommand.RefusedException refused) {
                 refusal = Optional.of(new CommandResult(Status.REFUSED, 0, refused.getMessage()));
             } catch (AdminCommand.OutdatedException outdated) {

@@ -5,12 +5,12 @@ import io.trivet.controller.sites.SiteManager;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.AdminCommand;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
+import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.StoreReport;
@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Starts and stops a controller: its gateway, its map manager and its console. A controller stores nothing on disk. */
 final class ControllerServer implements LineageSource {
     private final Scheduler scheduler;
+    private final ProcessExit processExit;
     private final ClusterMembership membership;
     private final GatewayServer server;
     private final ControllerCandidacy candidacy;
@@ -37,6 +38,7 @@ final class ControllerServer implements LineageSource {
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
+        this.processExit = processExit;
         this.membership = new ClusterMembership(
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.server = new GatewayServer(
@@ -65,9 +67,17 @@ final class ControllerServer implements LineageSource {
                 .checkPorts()
                 .compose(free -> server.listen())
                 .compose(listening -> membership.join(this::heartbeat))
-                .onSuccess(joined -> mapManager.start())
+                .onFailure(this::exitIfPermanent)
+                .onSuccess(joined -> mapManager.start(membership::exitAsMisfit))
                 .onSuccess(joined -> sites.start())
                 .onSuccess(joined -> console.start());
+    }
+
+    /** After any other failed start, a supervisor starts the controller again. */
+    private void exitIfPermanent(Throwable cause) {
+        if (cause instanceof JoinFailedException failure && failure.isPermanent()) {
+            processExit.exit(ProcessExit.NEEDS_OPERATOR, failure.getMessage());
+        }
     }
 
     /** Lets another controller take over at the next heartbeat, without waiting for a timeout. */
@@ -89,7 +99,7 @@ final class ControllerServer implements LineageSource {
     private Heartbeat heartbeat(String session) {
         return new Heartbeat(
                 server.describeNode(session, OptionalInt.empty()),
-                membership.maps().newest().map(ClusterMap::clusterId),
+                membership.maps().newest().map(Heartbeat.Cluster::of),
                 Optional.empty(),
                 membership.maps().version(),
                 PartitionReport.NONE,

@@ -29,6 +29,7 @@ final class ControllerFixture {
         final ClusterMapTracker maps = new ClusterMapTracker();
         final InMemoryNode node;
         final ClusterMapManager mapManager;
+        final List<String> exits = new ArrayList<>();
         private int delivered;
 
         private TestController(String name) {
@@ -49,7 +50,7 @@ final class ControllerFixture {
             mapManager = new ClusterMapManager(
                     maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
-            mapManager.start();
+            mapManager.start(exits::add);
         }
 
         ClusterMap map() {

@@ -147,7 +147,7 @@ final class ApiRoutes {
                 POST,
                 "/v1/batch",
                 settings.sizes().batch(),
-                new BatchEndpoint(service, parser, backend.cluster()),
+                new BatchEndpoint(service, parser, backend.cluster(), homes),
                 "timeout");
         data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
@@ -239,6 +239,7 @@ final class ApiRoutes {
         admin(DELETE, "/v1/workers/{id}", NO_BODY, commands::remove, "timeout", "map_version");
         admin(POST, "/v1/rebalance", NO_BODY, commands::rebalance, "timeout");
         admin(POST, "/rebalance", NO_BODY, commands::rebalance, "timeout");
+        admin(POST, "/v1/upgrade/finalize", NO_BODY, commands::finalizeUpgrade, "timeout");
         admin(POST, "/v1/leave", NO_BODY, commands::leave, "timeout");
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()), "timeout");
     }
@@ -256,8 +257,10 @@ final class ApiRoutes {
         admin(PUT, "/v1/sites/plan", PlanEndpoints.MAX_PLAN_BYTES, plans::apply, "site", "keep_keys");
         admin(DELETE, "/v1/sites/plan", NO_BODY, plans::leave);
         LinkEndpoints links = new LinkEndpoints(backend, scheduler);
-        router.add(Route.of(GET, LinkEndpoints.OFFER_PATH, Kind.STATUS, Privilege.LINK, links::offer));
+        router.add(Route.of(GET, LinkEndpoints.OFFER_PATH, Kind.STATUS, Privilege.LINK, links::offer)
+                .withParameters(LinkEndpoints.FORMAT));
         router.add(Route.of(POST, LinkEndpoints.PULL_PATH, Kind.STATUS, Privilege.LINK, links::pull)
+                .withParameters(LinkEndpoints.FORMAT)
                 .withBodyLimit(LinkEndpoints.MAX_PULL_BYTES));
     }
 

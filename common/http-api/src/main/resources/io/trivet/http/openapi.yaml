@@ -1174,6 +1174,22 @@ paths:
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+  /v1/upgrade/finalize:
+    post:
+      tags: [admin]
+      operationId: finalizeUpgrade
+      summary: Finalize an upgrade
+      description: >-
+        Raises the cluster version to the highest that the nodes support. You cannot return to the previous release
+        afterwards. All workers must be up, and all nodes must run the new release. Without an upgrade, nothing changes.
+      parameters:
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '202': { $ref: '#/components/responses/Accepted' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /rebalance:
     post:
       tags: [json]
@@ -1296,8 +1312,12 @@ paths:
       operationId: getSiteOffer
       summary: Show another site the plan of this site
       description: Only controllers call this. The format is internal.
+      parameters:
+        - $ref: '#/components/parameters/LinkFormat'
       responses:
         '200': { description: The plan in effect and the applied plan }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/LinkRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/sites/pull:
     post:
@@ -1305,6 +1325,8 @@ paths:
       operationId: pullSharedKeys
       summary: Send another site the changes of the shared keys
       description: Only controllers call this. The format is internal.
+      parameters:
+        - $ref: '#/components/parameters/LinkFormat'
       requestBody:
         required: true
         content:
@@ -1312,7 +1334,7 @@ paths:
       responses:
         '200': { description: Changed keys with their versions }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/PlanRefused' }
+        '409': { $ref: '#/components/responses/LinkRefused' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/leave:
@@ -1671,6 +1693,12 @@ components:
         `Trivet-Operation`.
       schema: { type: string, format: uuid }
       example: 0190163d-8694-739b-aea5-966c26f8ad91
+    LinkFormat:
+      name: format
+      in: query
+      required: true
+      description: The format of the request's body and of the response.
+      schema: { type: integer, minimum: 1 }
   headers:
     ETag:
       description: An opaque tag that changes each time the value is written
@@ -1904,6 +1932,13 @@ components:
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
+    LinkRefused:
+      description: |
+        The sites follow different plans, or this site lacks the requested format. In the second case, the type is
+        `unknown-link-format`, and the field `formats` lists the formats of this site.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
     NotAtHome:
       description: Another site is the home of this key. Nothing was changed.
       content:
@@ -2118,6 +2153,7 @@ components:
         - urn:trivet:problem:not-at-home
         - urn:trivet:problem:needs-home
         - urn:trivet:problem:plan-refused
+        - urn:trivet:problem:unknown-link-format
         - urn:trivet:problem:site-behind
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused
@@ -2508,7 +2544,9 @@ components:
         heartbeat_age_ms: { type: integer, description: The age of the last heartbeat; absent if none has arrived }
         url: { type: string }
         zone: { type: string }
-        version: { type: string, description: The software version }
+        version: { type: string, description: The release of Trivet; empty if no heartbeat has arrived }
+        lowest_cluster_version: { type: integer, description: The lowest cluster version that the release supports }
+        highest_cluster_version: { type: integer, description: The highest cluster version that the release supports }
         map_version: { type: integer, description: The newest cluster map that the node has seen }
         number:
           type: integer
@@ -2558,6 +2596,14 @@ components:
         workers: { $ref: '#/components/schemas/Counts' }
         answered_by: { type: string }
         active_controller: { type: string, description: The controller that currently manages the cluster map }
+        cluster_version: { type: integer, description: Selects the formats that the nodes write }
+        upgrade:
+          type: object
+          description: Present while a node supports a higher cluster version
+          required: [to_cluster_version]
+          properties:
+            to_cluster_version: { type: integer }
+            obstacle: { type: string, description: Why you cannot finalize the upgrade yet; absent once you can }
         last_recovery_map_version:
           type: integer
           description: The cluster map created by the last `/v1/recover`; absent if there was none

@@ -109,10 +109,11 @@ final class RoutePermissionsTest {
             MONITOR GET /v1/sites
             SHARE PUT /v1/sites/plan?site=a {"sites":{"a":["http://a"]},"prefixes":{"{key}-shared":{}}}
             ADMIN DELETE /v1/sites/plan
-            LINK GET /v1/sites/offer
+            LINK GET /v1/sites/offer?format=1
             LINK POST /v1/sites/pull
             ADMIN POST /v1/rebalance
             ADMIN POST /rebalance
+            ADMIN POST /v1/upgrade/finalize
             ADMIN POST /v1/recover {"lost":["w4"]}
             PUBLIC GET /health
             PUBLIC GET /health/live

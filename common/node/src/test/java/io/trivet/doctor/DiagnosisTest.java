@@ -9,12 +9,14 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.message.NodeFacts.Settings;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ final class DiagnosisTest {
             .toList();
     private boolean hasMap = true;
     private int replicas = 3;
+    private String sites = "{\"state\": \"none\", \"links\": []}";
 
     private static final class Node {
         final String name;
@@ -43,7 +46,7 @@ final class DiagnosisTest {
         WorkerInfo.State state = WorkerInfo.State.ACTIVE;
         boolean answers = true;
         String zone = NodeStatus.Node.DEFAULT_ZONE;
-        String version = "1.0.0";
+        Release release = new Release("1.0.0", 1, 1);
         String database = NodeStatus.Stats.OK;
         String postgresError = "";
         String server;
@@ -62,7 +65,7 @@ final class DiagnosisTest {
 
         NodeStatus status() {
             return new NodeStatus(
-                    new NodeStatus.Node(name, number, "", zone, version),
+                    new NodeStatus.Node(name, number, "", zone, release),
                     number.isPresent() ? NodeStatus.Role.WORKER : NodeStatus.Role.CONTROLLER,
                     health,
                     9_000,
@@ -111,7 +114,8 @@ final class DiagnosisTest {
                 all.stream().map(Node::status).toList(),
                 Optional.of(new PartitionHealth(map(), WorkerSet.empty())).filter(any -> hasMap),
                 Optional.of("c1"),
-                facts));
+                facts,
+                Optional.of(new JsonObject(sites))));
     }
 
     /** Expects exactly these findings, each given by its beginning. */
@@ -180,9 +184,15 @@ final class DiagnosisTest {
     }
 
     @Test
+    void remindsOfAnUpgradeThatIsNotFinalized() {
+        Stream.concat(Stream.of(c1), w.stream()).forEach(node -> node.release = new Release("1.1.0", 1, 2));
+        assertFinds("WARNING versions: The last upgrade is not finalized.");
+    }
+
+    @Test
     void aNodeWithoutAMapStillChecksTheRest() {
         hasMap = false;
-        w.get(2).version = "1.1.0";
+        w.get(2).release = new Release("1.1.0", 1, 2);
         assertFinds(
                 "PROBLEM partitions: w0 has not joined a cluster.",
                 "WARNING versions: The nodes run different versions of Trivet: 1.0.0 on c1, w0, w1, w3, w4; 1.1.0");
@@ -246,6 +256,26 @@ final class DiagnosisTest {
         w.get(4).server = "w3";
         assertFinds(
                 "PROBLEM shared-servers: The workers w0, w1 share", "WARNING shared-servers: The workers w3, w4 share");
+    }
+
+    @Test
+    void judgesThePlanAndEachLink() {
+        sites = """
+                {"state": "waiting", "reason": "The site us has no plan yet.", "links": [
+                 {"site": "ap", "state": "catching-up", "lag_ms": 61000},
+                 {"site": "sa", "state": "catching-up", "lag_ms": 59000},
+                 {"site": "us", "state": "down", "lag_ms": 4000, "error": "refused"}]}""";
+        assertFinds(
+                "PROBLEM sites: The link from the site us is down: refused",
+                "WARNING sites: The applied plan is not in effect: The site us has no plan yet.",
+                "WARNING sites: The link from the site ap is 61 s behind.");
+        sites = """
+                {"state": "active", "reason": "This cluster was recovered.", "links": []}""";
+        assertFinds("WARNING sites: The sites cannot confirm their plan: This cluster was recovered.");
+        sites = """
+                {"state": "active", "reason": "refused", "links": [
+                 {"site": "us", "state": "down", "lag_ms": 4000, "error": "refused"}]}""";
+        assertFinds("PROBLEM sites: The link from the site us is down");
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that linked sites keep their rules despite faults, and that the runs reach the cases that matter. */
 final class SiteSimulationIT {
@@ -31,9 +33,10 @@ final class SiteSimulationIT {
                 total::toString);
     }
 
-    @Test
-    void aKeyThatIsDeletedAndPurgedBeforeItIsSharedIsNotMissed() {
-        RunResult result = Simulation.run(5_230_139_942L, RunOptions.DEFAULT.withSites());
+    @ParameterizedTest
+    @ValueSource(longs = {5_230_139_942L, 1_023_458, 1_023_987})
+    void writesFromBeforeThePlanRaiseNoFalseAlarm(long seed) {
+        RunResult result = Simulation.run(seed, RunOptions.DEFAULT.withSites());
         assertEquals(Optional.empty(), result.violation());
     }
 }

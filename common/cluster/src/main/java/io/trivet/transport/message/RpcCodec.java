@@ -65,6 +65,7 @@ public final class RpcCodec {
     private static final int REBALANCE = 3;
     private static final int RECOVER = 4;
     private static final int CONDITIONAL = 5;
+    private static final int FINALIZE_UPGRADE = 6;
 
     private RpcCodec() {}
 
@@ -253,7 +254,10 @@ public final class RpcCodec {
         out.writeVarint(item.writtenAt());
         out.writeString(item.contentType());
         out.writeVarint(item.size());
-        out.writeOptional(item.value(), ByteWriter::writeBytes);
+        out.writeOptional(item.value(), (to, value) -> {
+            to.writeBytes(value);
+            to.writeBytes(item.shared());
+        });
     }
 
     static ListedKey readListedKey(ByteReader in) {
@@ -265,7 +269,7 @@ public final class RpcCodec {
                 in.readVarint(),
                 in.readString(),
                 in.readVarint(Integer.MAX_VALUE),
-                in.readOptional(ByteReader::readBytes));
+                in.readBoolean() ? ListedKey.Payload.of(in.readBytes(), in.readBytes()) : ListedKey.Payload.NONE);
     }
 
     // ---------------------------------------------------------------- admin commands
@@ -282,6 +286,8 @@ public final class RpcCodec {
             out.writeVarint(remove.worker());
         } else if (command instanceof AdminCommand.Rebalance) {
             out.writeByte(REBALANCE);
+        } else if (command instanceof AdminCommand.FinalizeUpgrade) {
+            out.writeByte(FINALIZE_UPGRADE);
         } else if (command instanceof AdminCommand.Recover recover) {
             out.writeByte(RECOVER);
             ClusterMapCodec.writeWorkerSet(out, recover.lost());
@@ -296,6 +302,7 @@ public final class RpcCodec {
         int type = in.readByte();
         return switch (type) {
             case REBALANCE -> new AdminCommand.Rebalance();
+            case FINALIZE_UPGRADE -> new AdminCommand.FinalizeUpgrade();
             case RECOVER -> new AdminCommand.Recover(ClusterMapCodec.readWorkerSet(in));
             case CONDITIONAL -> new AdminCommand.Conditional(readWorkerCommand(in.readByte(), in), in.readVarint());
             default -> readWorkerCommand(type, in);

@@ -190,6 +190,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new AdminCommand.Remove(worker()),
                 () -> new AdminCommand.Conditional(new AdminCommand.Drain(worker()), natural()),
                 AdminCommand.Rebalance::new,
+                AdminCommand.FinalizeUpgrade::new,
                 () -> new AdminCommand.Recover(WorkerSet.of(worker(), worker()))));
     }
 
@@ -204,7 +205,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
     }
 
     private ListedKey listedKey() {
-        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), optional(this::bytes));
+        ListedKey.Payload payload =
+                random.nextBoolean() ? ListedKey.Payload.of(bytes(), bytes()) : ListedKey.Payload.NONE;
+        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), payload);
     }
 
     public ClusterMap map() {

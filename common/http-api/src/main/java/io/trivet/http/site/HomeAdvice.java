@@ -1,5 +1,6 @@
 package io.trivet.http.site;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SiteOffer;
@@ -15,13 +16,27 @@ import io.vertx.core.json.JsonArray;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Tells a client where to send a write that this site has declined. The leader's answer does not name the home. */
 public final class HomeAdvice {
-    private final SiteRecords records;
+    private final Supplier<Future<SiteOffer>> offer;
 
     public HomeAdvice(Backend backend) {
-        this.records = SiteAccess.records(backend);
+        SiteRecords records = SiteAccess.records(backend);
+        this.offer = () -> records.offer().map(stored -> stored.value());
+    }
+
+    private HomeAdvice(Supplier<Future<SiteOffer>> offer) {
+        this.offer = offer;
+    }
+
+    /** Returns advice that reads the plan at most once, however many writes of the batch are declined. */
+    public HomeAdvice forOneBatch() {
+        AtomicReference<Future<SiteOffer>> read = new AtomicReference<>();
+        return new HomeAdvice(() -> read.updateAndGet(known -> known == null ? offer.get() : known));
     }
 
     public Route.Endpoint addTo(Route.Endpoint endpoint) {
@@ -34,21 +49,32 @@ public final class HomeAdvice {
 
     /** Always fails, and leaves other failures unchanged. */
     public <T> Future<T> advise(Throwable cause, Caller caller) {
+        return advise(
+                cause,
+                () -> caller.checks().stream()
+                        .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
+                        .map(Caller.KeyCheck::key));
+    }
+
+    /** Gives the advice for one operation of a batch, whose other keys may have other homes. */
+    public <T> Future<T> advise(Throwable cause, Bytes key) {
+        return advise(cause, () -> Stream.of(key));
+    }
+
+    private <T> Future<T> advise(Throwable cause, Supplier<Stream<Bytes>> writtenKeys) {
         if (!ProblemException.hasType(cause, ProblemType.NOT_AT_HOME)) {
             return Future.failedFuture(cause);
         }
         ProblemException declined = (ProblemException) cause;
-        return records.offer()
-                .map(stored -> explain(declined, caller, stored.value()))
+        return offer.get()
+                .map(stored -> explain(declined, writtenKeys.get(), stored))
                 .otherwise(declined)
                 .compose(Future::failedFuture);
     }
 
-    private static ProblemException explain(ProblemException declined, Caller caller, SiteOffer offer) {
+    private static ProblemException explain(ProblemException declined, Stream<Bytes> keys, SiteOffer offer) {
         Optional<String> self = Optional.of(offer.proposal().self());
-        return caller.checks().stream()
-                .filter(check -> check.kind() == Caller.KeyCheck.Kind.WRITE)
-                .flatMap(check -> offer.plan().prefixOf(check.key()).stream())
+        return keys.flatMap(key -> offer.plan().prefixOf(key).stream())
                 .filter(prefix -> !prefix.home().map(SiteId::name).equals(self))
                 .min(Comparator.comparing(prefix -> prefix.home().isEmpty()))
                 .map(prefix -> explain(declined, prefix, offer.proposal()))
