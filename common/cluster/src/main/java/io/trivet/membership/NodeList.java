@@ -21,7 +21,6 @@ import java.util.function.Predicate;
  * event loop updates the list, and any thread may read it.
  */
 public final class NodeList {
-
     /** Bounds the memory of the list. Further nodes are ignored. */
     private static final int MAX_NODES = 1_000;
 

@@ -6,7 +6,7 @@ import java.util.Objects;
  * A release of Trivet, and the cluster versions that it supports.
  *
  * <p>The cluster version selects the formats that nodes write. A release with new formats also supports the version of
- * its predecessor, so that both can run in one cluster until an operator finalizes the upgrade.
+ * its predecessor. So both can run in one cluster until an operator finalizes the upgrade.
  *
  * @param name such as {@code 1.0.0}
  */

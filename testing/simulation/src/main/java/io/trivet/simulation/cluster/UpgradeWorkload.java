@@ -73,7 +73,6 @@ final class UpgradeWorkload {
 
     private void install(SimWorker worker, Release release) {
         cluster.trace().add(() -> worker + " gets " + release);
-
         worker.kill();
         worker.install(release);
         cluster.time().schedule(random.below(50), worker::startIfStopped);
