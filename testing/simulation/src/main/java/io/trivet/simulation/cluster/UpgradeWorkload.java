@@ -16,6 +16,7 @@ final class UpgradeWorkload {
 
     private static final int MAX_POLL_MILLIS = 20;
     private static final int MAX_STEP_MILLIS = 1_500;
+    private static final int MAX_FINALIZE_MILLIS = 8_000;
 
     private final SimCluster cluster;
     private final SeededRandom random;
@@ -95,7 +96,8 @@ final class UpgradeWorkload {
                     tryToFinalize();
                     return cluster.invariants().isUpgradeFinalized();
                 },
-                this::rollBackTooLate);
+                this::rollBackTooLate,
+                cluster.time().now() + MAX_FINALIZE_MILLIS);
     }
 
     /** A worker that has only just learned the new version must already shut out the previous release. */
