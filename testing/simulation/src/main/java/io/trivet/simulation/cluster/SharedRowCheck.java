@@ -52,6 +52,10 @@ final class SharedRowCheck {
         private SharedRow row = SharedRow.NONE;
         private VectorClock everSeen = VectorClock.NONE;
         private VectorClock purged = VectorClock.NONE;
+
+        /** A read does not return the clock of a tombstone from before the key was shared. */
+        private VectorClock deletedUnshared = VectorClock.NONE;
+
         private final Map<Version, Long> offeredAt = new HashMap<>();
     }
 
@@ -144,9 +148,16 @@ final class SharedRowCheck {
                     .forEach(version -> run.report("key " + key + ": " + version + " was lost at " + site));
         }
         run.world().counters().conflicts += row.versions().size() > 1 ? 1 : 0;
+        if (before.stored.filter(SharedRowCheck::isUnsharedTombstone).isPresent()) {
+            before.deletedUnshared = before.deletedUnshared.merge(row.clock());
+        }
         before.row = row;
         before.everSeen = before.everSeen.merge(row.clock());
         changes++;
+    }
+
+    private static boolean isUnsharedTombstone(Row row) {
+        return row.isTombstone() && SharedKey.storedRow(row.state()).isEmpty();
     }
 
     private boolean mayBeRemoved(Bytes key, Version version) {
@@ -162,7 +173,7 @@ final class SharedRowCheck {
 
     void onPurge(SimSite site, Bytes key, Row tombstone) {
         Held known = held(site, key);
-        if (SharedKey.storedRow(tombstone.state()).isEmpty()) {
+        if (isUnsharedTombstone(tombstone)) {
             // The key was deleted before its partition had the plan, so no round owes it to another site.
             beforeRounds.getOrDefault(site, new TreeMap<>()).values().forEach(clocks -> clocks.remove(key));
         }
@@ -208,7 +219,9 @@ final class SharedRowCheck {
 
     /** Whether a row that was read at this site includes all writes up to the clock. */
     boolean includes(SimSite site, Bytes key, SharedRow row, VectorClock clock) {
-        return covers(row.clock().merge(held(site, key).purged).merge(purgedBefore(site, key)), clock);
+        Held known = held(site, key);
+        VectorClock gone = known.purged.merge(known.deletedUnshared).merge(purgedBefore(site, key));
+        return covers(row.clock().merge(gone), clock);
     }
 
     private static boolean covers(VectorClock clock, VectorClock other) {
