@@ -66,16 +66,16 @@
     <hazelcast.version>5.7.0</hazelcast.version>
     <!-- This version uses Jackson 2, like Vert.x. Version 8.0 needs Jackson 3. -->
     <fabric8.version>7.9.0</fabric8.version>
-    <operator-sdk.version>5.3.2</operator-sdk.version>
+    <operator-sdk.version>5.5.0</operator-sdk.version>
     <jetcd.version>0.8.7</jetcd.version>
     <playwright.version>1.64.0</playwright.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
@@ -88,7 +88,7 @@
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
     <jackson3.version>3.3.0</jackson3.version>
-    <xz.version>1.12</xz.version>
+    <xz.version>1.13</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -112,8 +112,8 @@
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+    <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
 
     <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
          pay off. The profile "long" overrides them. -->
