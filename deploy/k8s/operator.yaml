@@ -571,7 +571,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.0.0-SNAPSHOT"
+          image: "trivet:1.0.0"
           imagePullPolicy: IfNotPresent
           args:
             - operator
