@@ -54,11 +54,14 @@ import picocli.CommandLine.Spec;
 public final class RefillCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 100;
 
-    /** A process that has started alone looks for its cluster every 5 s. */
-    private static final long FIND_CLUSTER_MILLIS = 15_000;
+    /**
+     * Hazelcast can lose the subscription of a process that joins while a killed worker is evicted. The process then
+     * subscribes again, 10 s later than {@code EVICT_AFTER}. So this command waits this much longer than that setting.
+     */
+    private static final long HEAR_ALL_MILLIS = 20_000;
 
-    /** Several heartbeats of every node arrive within this time. */
-    private static final long HEAR_ALL_MILLIS = 3_000;
+    /** The newest map arrives within this time after the last node's first heartbeat. */
+    private static final long FETCH_MAP_MILLIS = 3_000;
 
     @Spec
     private CommandSpec spec;
@@ -117,11 +120,11 @@ public final class RefillCommand implements Callable<Integer> {
             return DatabaseEraser.open(new StoreContext(vertx, login, settings.store(), scheduler));
         });
         print("Checking that the other workers have all keys.");
-        onLoop(() -> observeCluster(settings, database).compose(joined -> awaitQuorum(database)));
+        onLoop(() -> observeCluster(settings, database).compose(joined -> awaitQuorum(settings, database)));
         if (!confirmed) {
             confirm(settings, login.get());
             // A worker may have failed while the question was open.
-            onLoop(() -> awaitQuorum(database));
+            onLoop(() -> awaitQuorum(settings, database));
         }
         return database;
     }
@@ -140,8 +143,9 @@ public final class RefillCommand implements Callable<Integer> {
         return membership.checkPorts().compose(free -> membership.observe());
     }
 
-    private Future<Void> awaitQuorum(DatabaseEraser database) {
-        return Future.future(result -> poll(database, scheduler.nowMillis() + FIND_CLUSTER_MILLIS, result));
+    private Future<Void> awaitQuorum(WorkerSettings settings, DatabaseEraser database) {
+        long limit = settings.server().cluster().evictAfter().toMillis() + HEAR_ALL_MILLIS;
+        return Future.future(result -> poll(database, scheduler.nowMillis() + limit, result));
     }
 
     private void poll(DatabaseEraser database, long deadline, Promise<Void> result) {
@@ -155,7 +159,9 @@ public final class RefillCommand implements Callable<Integer> {
         } else if (scheduler.nowMillis() >= deadline) {
             result.fail(objection.get());
         } else {
-            long next = check.live().isEmpty() ? deadline : Math.min(deadline, scheduler.nowMillis() + HEAR_ALL_MILLIS);
+            int otherNodes = membership.connection().memberCount() - 1;
+            boolean hearsAll = otherNodes > 0 && check.live().size() >= otherNodes;
+            long next = hearsAll ? Math.min(deadline, scheduler.nowMillis() + FETCH_MAP_MILLIS) : deadline;
             scheduler.schedule(POLL_MILLIS, () -> poll(database, next, result));
         }
     }

@@ -54,9 +54,7 @@ class RefillIT {
             if (TestRun.LONG) {
                 refusesWithoutConfirmationOrQuorum();
             }
-            // Hazelcast can lose the command's subscription while it evicts the killed worker. The command then
-            // refuses.
-            cluster.retry(Duration.ofSeconds(90), () -> fixture.log("%s", refill("--yes")));
+            fixture.log("%s", refill("--yes"));
             cluster.run("start", "w1");
 
             fixture.databases()
