@@ -21,7 +21,6 @@ import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.support.ProgressLog;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,9 +62,9 @@ class LinkedSitesIT {
 
     @Test
     void losesNoWrite() throws IOException {
-        eu = new SiteUnderTest("eu", exchange);
+        eu = new SiteUnderTest("eu", exchange, TestRun.LONG);
         eu.start(loop.vertx());
-        us = new SiteUnderTest("us", exchange);
+        us = new SiteUnderTest("us", exchange, TestRun.LONG);
         us.start(loop.vertx());
         us.client().put("private", "only in us").await();
         link();
@@ -80,8 +79,8 @@ class LinkedSitesIT {
         restoreTheHome();
 
         writers.forEach(SiteWriter::stop);
-        catchUp(eu, us);
-        catchUp(us, eu);
+        us.catchUpWith(eu);
+        eu.catchUpWith(us);
         Map<String, String> expected = eu.values("");
         assertNull(expected.put("private", "only in us"));
         assertEquals(expected, us.values(""));
@@ -98,20 +97,13 @@ class LinkedSitesIT {
     private void link() {
         // Whether a link counts as up depends on the speed of the machine.
         apply(eu.urls(), us.urls(), "up|catching-up");
-        catchUp(eu, us);
-        catchUp(us, eu);
+        us.catchUpWith(eu);
+        eu.catchUpWith(us);
         progress.log("The sites are linked, with the home %s.", home);
     }
 
     private void apply(List<String> euUrls, List<String> usUrls, String expectedState) {
-        JsonObject plan = JsonObject.of(
-                "sites", JsonObject.of("eu", euUrls, "us", usUrls),
-                "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
-        List.of(eu, us)
-                .forEach(site -> site.client()
-                        .admin()
-                        .applySitePlan(plan, site.name(), false)
-                        .await());
+        List.of(eu, us).forEach(site -> site.applyPlan(euUrls, usUrls, home));
         List.of(eu, us).forEach(site -> site.awaitLink(expectedState));
     }
 
@@ -183,9 +175,9 @@ class LinkedSitesIT {
     private void restoreTheHome() throws IOException {
         writers.get(1).stop();
         long fencingNumber = us.client().put("home/a", "2").await().fencingNumber();
-        catchUp(us, eu);
+        eu.catchUpWith(us);
         us.close();
-        us = new SiteUnderTest("us", exchange);
+        us = new SiteUnderTest("us", exchange, TestRun.LONG);
         us.start(loop.vertx());
         us.run("trivet restore backups/ --skip shared/ --skip home/").exits(0);
         link();
@@ -200,14 +192,6 @@ class LinkedSitesIT {
                         .versions()
                         .get(0)
                         .site());
-    }
-
-    /** A token covers everything that its site had. */
-    private static void catchUp(SiteUnderTest from, SiteUnderTest to) {
-        ReadOptions inSession =
-                new ReadOptions().setSession(new CausalSession()).setTimeout(Duration.ofSeconds(90));
-        from.client().get(KEY, inSession).await();
-        to.client().get(KEY, inSession).await();
     }
 
     private static Set<String> versions(SiteUnderTest site) {

@@ -9,7 +9,6 @@ import io.trivet.backup.storage.BackupLocation;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.system.check.BankLedger;
-import io.trivet.system.load.NodeRotation;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Vertx;
@@ -22,31 +21,34 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** Takes one backup after another, as {@code trivet backup} does, and checks the sum of the accounts in each file. */
 final class BankBackups implements ProgressListener, AutoCloseable {
-    /** Each backup replaces the previous one, so a wrong backup remains for inspection. */
-    private static final Path FILE = Path.of("target", "chaos-backups", "bank.backup");
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Vertx vertx;
-    private final NodeRotation nodes;
+    private final Supplier<TrivetClientOptions> clientOptions;
     private final ProgressLog progress;
-    private final BackupLocation location = BackupLocation.parse(FILE.toString(), Map.of());
+    private final Path file;
+    private final BackupLocation location;
     private final AtomicInteger checked = new AtomicInteger();
     private CompletableFuture<Void> task = CompletableFuture.completedFuture(null);
     private volatile boolean running = true;
 
-    BankBackups(Vertx vertx, NodeRotation nodes, ProgressLog progress) {
+    /** @param file each backup replaces the previous one, so a wrong backup remains for inspection */
+    BankBackups(Vertx vertx, Supplier<TrivetClientOptions> clientOptions, Path file, ProgressLog progress) {
         this.vertx = vertx;
-        this.nodes = nodes;
+        this.clientOptions = clientOptions;
+        this.file = file;
+        this.location = BackupLocation.parse(file.toString(), Map.of());
         this.progress = progress;
     }
 
     void start() throws IOException {
-        Files.createDirectories(FILE.getParent());
+        Files.createDirectories(file.getParent());
         task = CompletableFuture.runAsync(this::run, work -> {
             Thread thread = new Thread(work, "bank-backups");
             thread.setDaemon(true);
@@ -57,7 +59,7 @@ final class BankBackups implements ProgressListener, AutoCloseable {
     private void run() {
         while (running) {
             if (save()) {
-                BankLedger.checkSum("The backup " + FILE.toAbsolutePath(), balances());
+                BankLedger.checkSum("The backup " + file.toAbsolutePath(), balances());
                 checked.incrementAndGet();
             }
             TimedWait.sleep(PAUSE);
@@ -66,11 +68,9 @@ final class BankBackups implements ProgressListener, AutoCloseable {
 
     /** Returns false if the faults prevented the backup. */
     private boolean save() {
-        TrivetClientOptions options = new TrivetClientOptions();
-        nodes.all().forEach(node -> options.addAddress("http://127.0.0.1:" + node.port()));
-        TrivetClient client = TrivetClient.create(vertx, options);
+        TrivetClient client = TrivetClient.create(vertx, clientOptions.get());
         try {
-            new BackupJob(vertx, client, "", this).run(location, FILE.getParent(), 0);
+            new BackupJob(vertx, client, "", this).run(location, file.getParent(), 0);
             return true;
         } catch (BackupException | TrivetException failure) {
             progress.log("A backup failed: %s", failure.getMessage());

@@ -42,6 +42,7 @@ final class BankLoad {
     private final ClientEventLoop loop;
     private final Sender longTimeout;
     private final Sender shortTimeout;
+    private final long pauseMillis;
     private final SplittableRandom random;
     private final BankLedger ledger = new BankLedger();
     private final List<Future<Void>> ends = new ArrayList<>();
@@ -60,10 +61,11 @@ final class BankLoad {
         }
     }
 
-    BankLoad(ClientEventLoop loop, Sender longTimeout, Sender shortTimeout, SplittableRandom random) {
+    BankLoad(ClientEventLoop loop, Sender longTimeout, Sender shortTimeout, long pauseMillis, SplittableRandom random) {
         this.loop = loop;
         this.longTimeout = longTimeout;
         this.shortTimeout = shortTimeout;
+        this.pauseMillis = pauseMillis;
         this.random = random;
     }
 
@@ -74,7 +76,7 @@ final class BankLoad {
             List<Future<Void>> started = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 TransferClient client = new TransferClient(i % 2 == 0 ? longTimeout : shortTimeout);
-                started.add(repeat(TRANSFER_PAUSE_MILLIS, client::transfer));
+                started.add(repeat(TRANSFER_PAUSE_MILLIS + pauseMillis, client::transfer));
             }
             started.add(repeat(READ_PAUSE_MILLIS, this::checkSum));
             return started;

@@ -24,6 +24,7 @@ final class ChaosClient {
 
     private final RetriedOperation.Sender home;
     private final boolean pinned;
+    private final long pauseMillis;
     private final List<String> keys;
     private final SplittableRandom random;
     private final LongSupplier numbers;
@@ -40,11 +41,13 @@ final class ChaosClient {
     ChaosClient(
             RetriedOperation.Sender home,
             boolean pinned,
+            long pauseMillis,
             List<String> keys,
             SplittableRandom random,
             LongSupplier numbers) {
         this.home = home;
         this.pinned = pinned;
+        this.pauseMillis = pauseMillis;
         this.client = new CheckingClient(home);
         this.keys = keys;
         this.random = random;
@@ -68,7 +71,11 @@ final class ChaosClient {
         }
         step().onSuccess(done -> {
                     switchTo(done.through());
-                    next();
+                    if (pauseMillis == 0) {
+                        next();
+                    } else {
+                        home.vertx().setTimer(pauseMillis, timer -> next());
+                    }
                 })
                 .onFailure(end::tryFail);
     }

@@ -10,14 +10,14 @@ import java.time.Duration;
  * @param text the description for the log
  * @param action injects the fault, waits, and repairs it
  */
-record ChaosFault(Kind kind, String target, String text, Runnable action) {
+public record ChaosFault(Kind kind, String target, String text, Runnable action) {
     /** The target of a fault that affects the whole cluster. */
     static final String ALL = "all";
 
     /** The target of a membership change that does not protect its worker from other faults. */
     static final String MEMBERSHIP = "the members";
 
-    enum Kind {
+    public enum Kind {
         WORKER_PAUSED,
         WORKER_KILLED,
         WORKER_SLOW,
@@ -34,6 +34,7 @@ record ChaosFault(Kind kind, String target, String text, Runnable action) {
         INBOUND_BLOCKED,
         NODE_LOSES_PACKETS,
         LINK_CUT,
+
         DATABASE_ISOLATED,
         CLOCK_JUMPED,
         DISK_FULL,
@@ -51,6 +52,11 @@ record ChaosFault(Kind kind, String target, String text, Runnable action) {
             TimedWait.sleep(time);
             end.run();
         });
+    }
+
+    /** Whether the fault kills the process of its target. */
+    public boolean killsNode() {
+        return kind == Kind.WORKER_KILLED || kind == Kind.MACHINE_KILLED || kind == Kind.CONTROLLER_KILLED;
     }
 
     boolean affectsAllNodes() {

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
 /** Generates random faults of the kinds that the cluster under test supports. */
-final class ChaosFaultGenerator {
+public final class ChaosFaultGenerator {
     private static final int MAX_LONG_PAUSE_MILLIS = 30_000;
     private static final int MAX_PAUSE_MILLIS = 8_000;
     private static final int MAX_DOWN_MILLIS = 4_000;
@@ -52,7 +52,7 @@ final class ChaosFaultGenerator {
     }
 
     /** Returns a fault of a single node, database or network link. */
-    ChaosFault next() {
+    public ChaosFault next() {
         int draw = random.nextInt(100);
         if (draw < 20) {
             return controller(pick(CONTROLLER));

@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 
 /** Runs several {@link ChaosClient}s per node, all on the same keys. */
 final class ChaosLoad {
-    static final String PREFIX = "chaos/";
 
     private static final int KEYS = 300;
     private static final int CLIENTS_PER_NODE = 10;
@@ -40,8 +39,8 @@ final class ChaosLoad {
     private final ResponseCounts counts = new ResponseCounts();
     private final SplittableRandom random;
     private final AtomicLong numbers = new AtomicLong();
-    private final List<String> keys =
-            IntStream.range(0, KEYS).mapToObj(i -> PREFIX + i).toList();
+    private final List<String> keys;
+    private final long pauseMillis;
     private final List<ChaosClient> clients = new ArrayList<>();
     private final List<Future<Void>> ends = new ArrayList<>();
 
@@ -51,10 +50,13 @@ final class ChaosLoad {
             TestHttpClient shortTimeout,
             NodeRotation ports,
             CallRecorder recorder,
+            CheckedLoad.Options options,
             SplittableRandom random) {
         this.loop = loop;
         this.ports = ports;
         this.random = random;
+        this.keys = IntStream.range(0, KEYS).mapToObj(i -> options.prefix() + i).toList();
+        this.pauseMillis = options.pauseMillis();
         RetriedOperation.Recorders recorders = new RetriedOperation.Recorders(counts, recorder);
         this.longTimeout = new RetriedOperation.Sender(
                 loop.vertx(), longTimeout, ports, ports.at(0), recorders, longTimeout::isClosed);
@@ -64,7 +66,7 @@ final class ChaosLoad {
 
     /** The bank shares the nodes and the response counts with this load. */
     BankLoad createBank(SplittableRandom bankRandom) {
-        return new BankLoad(loop, longTimeout, shortTimeout, bankRandom);
+        return new BankLoad(loop, longTimeout, shortTimeout, pauseMillis, bankRandom);
     }
 
     void start() {
@@ -80,6 +82,7 @@ final class ChaosLoad {
                 ChaosClient client = new ChaosClient(
                         (pinned ? longTimeout : shortTimeout).at(node),
                         pinned,
+                        pauseMillis,
                         keys,
                         random.split(),
                         numbers::incrementAndGet);

@@ -1,5 +1,6 @@
 package io.trivet.system.cluster;
 
+import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -27,8 +28,12 @@ public final class TestHttpClient implements AutoCloseable {
     }
 
     public TestHttpClient(Vertx vertx, int connectionsPerNode, int responseTimeoutMillis) {
+        this(vertx, connectionsPerNode, responseTimeoutMillis, HttpAccess.PLAIN);
+    }
+
+    public TestHttpClient(Vertx vertx, int connectionsPerNode, int responseTimeoutMillis, HttpAccess access) {
         this.responseTimeoutMillis = responseTimeoutMillis;
-        connections = new LocalHttpClient(vertx, Duration.ofMillis(CONNECT_MILLIS), connectionsPerNode);
+        connections = new LocalHttpClient(vertx, Duration.ofMillis(CONNECT_MILLIS), connectionsPerNode, access);
     }
 
     public record Request(HttpMethod method, String path, Map<String, String> headers, String content) {

@@ -1,11 +1,13 @@
 package io.trivet.system.sites;
 
+import io.trivet.api.CausalSession;
 import io.trivet.api.KeyPage;
 import io.trivet.api.ListOptions;
+import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
-import io.trivet.fixture.TestRun;
 import io.trivet.local.TlsMode;
+import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.backup.ShellRun;
 import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
@@ -26,12 +28,14 @@ public final class SiteUnderTest implements AutoCloseable {
     private final String name;
     private final Path exchange;
     private final LocalTestCluster cluster;
+    private String token;
     private TrivetClient client;
 
-    public SiteUnderTest(String name, Path exchange) throws IOException {
+    /** @param faultTolerant whether the site has two controllers and three workers, instead of one of each */
+    public SiteUnderTest(String name, Path exchange, boolean faultTolerant) throws IOException {
         this.name = name;
         this.exchange = exchange;
-        this.cluster = TestRun.LONG ? new LocalTestCluster(2, 3) : new LocalTestCluster(1, 1);
+        this.cluster = faultTolerant ? new LocalTestCluster(2, 3) : new LocalTestCluster(1, 1);
     }
 
     public void start(Vertx vertx) throws IOException {
@@ -43,16 +47,36 @@ public final class SiteUnderTest implements AutoCloseable {
         cluster.workers().forEach(node -> settings.put(node.name(), JsonObject.of("PURGE_AFTER", "1s")));
         LocalCliDriver.addSettings(cluster.data(), settings);
         cluster.start(TlsMode.ALL);
+        token = Files.readString(cluster.data().resolve("token")).strip();
         run("cat $TRIVET_CACERT >>ca.crt; trivet users add other --role site --file %s/users.json >%s"
                         .formatted(cluster.data(), name))
                 .exits(0);
-        client = TrivetClient.create(
-                vertx,
-                new TrivetClientOptions()
-                        .setAddresses(urls())
-                        .setCaPath(authority())
-                        .setToken(token())
-                        .setTimeout(Duration.ofSeconds(30)));
+        client = TrivetClient.create(vertx, security().setAddresses(urls()).setTimeout(Duration.ofSeconds(30)));
+    }
+
+    /** Returns client options that lack only the addresses. */
+    public TrivetClientOptions security() {
+        return new TrivetClientOptions().setCaPath(authority()).setToken(token);
+    }
+
+    public HttpAccess access() {
+        return HttpAccess.of(Optional.of(Path.of(authority())), Optional.of(token));
+    }
+
+    /** Applies a plan that shares {@code shared/} without a home, and {@code home/} with one. */
+    public void applyPlan(List<String> euUrls, List<String> usUrls, String home) {
+        JsonObject plan = JsonObject.of(
+                "sites", JsonObject.of("eu", euUrls, "us", usUrls),
+                "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
+        client.admin().applySitePlan(plan, name, false).await();
+    }
+
+    /** Waits until this site has everything that the other one has now. A session's token covers all of that. */
+    public void catchUpWith(SiteUnderTest other) {
+        ReadOptions inSession =
+                new ReadOptions().setSession(new CausalSession()).setTimeout(Duration.ofSeconds(90));
+        other.client.get("shared/any", inSession).await();
+        client.get("shared/any", inSession).await();
     }
 
     /** Runs a script in which {@code trivet} talks to this site. */
@@ -60,15 +84,11 @@ public final class SiteUnderTest implements AutoCloseable {
         return new ShellRun(
                 script,
                 exchange,
-                Map.of("TRIVET_URL", urls().get(0), "TRIVET_CACERT", authority(), "TRIVET_TOKEN", token()));
+                Map.of("TRIVET_URL", urls().get(0), "TRIVET_CACERT", authority(), "TRIVET_TOKEN", token));
     }
 
     private String authority() {
         return cluster.data().resolve("certs/ca.crt").toString();
-    }
-
-    private String token() throws IOException {
-        return Files.readString(cluster.data().resolve("token")).strip();
     }
 
     public List<String> urls() {

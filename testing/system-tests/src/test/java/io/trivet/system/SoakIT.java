@@ -1,0 +1,180 @@
+package io.trivet.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.client.KeyView;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.sites.SiteUnderTest;
+import io.trivet.system.sites.SiteWriter;
+import io.trivet.system.soak.ResourceUse;
+import io.trivet.system.soak.SiteRound;
+import io.trivet.system.support.ProgressLog;
+import io.trivet.system.support.TimedWait;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Uses all features at two linked sites for hours, under random faults. After each round, it checks that nothing is
+ * lost, deletes the round's keys, and samples what the nodes use. In the end, no sample may keep growing.
+ */
+@EnabledIfSystemProperty(named = "soak", matches = "\\d+", disabledReason = "-Dsoak=120 runs it for 120 minutes")
+class SoakIT {
+    private static final Path LOGS = Path.of("target", "soak-logs");
+    private static final int ROUNDS = Integer.getInteger("rounds", 12);
+    private static final int MAX_CALM_MILLIS = 15_000;
+    private static final int MAX_CUT_MILLIS = 30_000;
+    private static final int CUT_ONE_IN = 10;
+
+    private final ProgressLog progress = new ProgressLog();
+    private final ClientEventLoop loop = new ClientEventLoop();
+    private final long seed = Long.getLong("seed", System.currentTimeMillis());
+    private final SplittableRandom random = new SplittableRandom(seed);
+
+    /** A view of all keys of each site. It stays open through all rounds. */
+    private final Map<SiteUnderTest, KeyView> views = new HashMap<>();
+
+    private SiteUnderTest eu;
+    private SiteUnderTest us;
+    private int faults;
+
+    @TempDir
+    private Path exchange;
+
+    @AfterEach
+    void stop() {
+        progress.log("Stopping both sites after %d faults.", faults);
+        Stream.of(eu, us).filter(Objects::nonNull).forEach(SiteUnderTest::close);
+        loop.close();
+    }
+
+    @Test
+    void losesNothingAndStopsGrowing() throws IOException {
+        startSites();
+        Duration length = Duration.ofMinutes(Long.getLong("soak")).dividedBy(ROUNDS);
+        Instant start = Instant.now();
+        ResourceUse use = new ResourceUse(LOGS.resolve("heap"));
+        for (int round = 1; round <= ROUNDS; round++) {
+            progress.log("Round %d of %d, seed %d.", round, ROUNDS, seed);
+            runRound(round, start.plus(length.multipliedBy(round)));
+            deleteKeys();
+            for (SiteUnderTest site : List.of(eu, us)) {
+                sample(site, use);
+            }
+            progress.log("After each round:%n%s", use);
+        }
+        assertEquals(List.of(), use.growing(), "These figures keep growing.");
+    }
+
+    private void startSites() throws IOException {
+        eu = new SiteUnderTest("eu", exchange, true);
+        us = new SiteUnderTest("us", exchange, true);
+        for (SiteUnderTest site : List.of(eu, us)) {
+            site.start(loop.vertx());
+            progress.log("%s runs in %s.", site.name(), site.cluster().location());
+        }
+        link(eu.urls(), us.urls());
+        for (SiteUnderTest site : List.of(eu, us)) {
+            site.awaitLink("up");
+            views.put(site, site.client().view("").await());
+        }
+    }
+
+    private void link(List<String> euUrls, List<String> usUrls) {
+        List.of(eu, us).forEach(site -> site.applyPlan(euUrls, usUrls, "eu"));
+    }
+
+    private void runRound(int number, Instant end) throws IOException {
+        List.of(eu, us).forEach(SiteWriter::prepare);
+        try (SiteRound first = new SiteRound(eu, number, LOGS, progress, random);
+                SiteRound second = new SiteRound(us, number, LOGS, progress, random)) {
+            List<SiteRound> rounds = List.of(first, second);
+            try {
+                Duration time = Duration.between(Instant.now(), end);
+                while (Instant.now().isBefore(end)) {
+                    causeFault(rounds);
+                    TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CALM_MILLIS)));
+                }
+                rounds.forEach(round -> round.stop(time));
+                verify(rounds);
+            } catch (AssertionError | RuntimeException e) {
+                progress.log("FAILED with seed %d: %s", seed, e.getMessage());
+                first.saveDiagnostics();
+                second.saveDiagnostics();
+                throw e;
+            }
+        }
+    }
+
+    private void causeFault(List<SiteRound> rounds) {
+        faults++;
+        if (random.nextInt(CUT_ONE_IN) > 0) {
+            rounds.get(random.nextInt(rounds.size())).causeFault();
+        } else {
+            progress.log("The links are cut.");
+            List<String> nowhere = List.of("https://127.0.0.1:1");
+            link(nowhere, nowhere);
+            TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
+            link(eu.urls(), us.urls());
+        }
+    }
+
+    private void verify(List<SiteRound> rounds) {
+        catchUp();
+        assertEquals(eu.values("shared/"), us.values("shared/"));
+        for (SiteUnderTest site : List.of(eu, us)) {
+            SiteWriter.assertNothingLost(
+                    site, rounds.stream().map(SiteRound::writer).toList());
+            awaitCurrentView(site);
+        }
+        rounds.forEach(SiteRound::verify);
+    }
+
+    private void catchUp() {
+        eu.catchUpWith(us);
+        us.catchUpWith(eu);
+    }
+
+    private void awaitCurrentView(SiteUnderTest site) {
+        TimedWait.until("waiting for the view of " + site.name(), Duration.ofSeconds(60), () -> {
+            Map<String, String> seen = new TreeMap<>();
+            views.get(site).asMap().forEach((key, entry) -> seen.put(key, entry.text()));
+            Map<String, String> stored = site.values("");
+            return seen.equals(stored) ? Optional.empty() : Optional.of("It has " + seen + " instead of " + stored);
+        });
+    }
+
+    /** Every round starts without keys, so any lasting growth of the databases is waste. */
+    private void deleteKeys() {
+        List.of("shared/", "home/")
+                .forEach(prefix -> eu.client().deletePrefix(prefix).await());
+        for (SiteUnderTest site : List.of(eu, us)) {
+            List.of(SiteRound.PREFIX, "bank/")
+                    .forEach(prefix -> site.client().deletePrefix(prefix).await());
+        }
+        catchUp();
+    }
+
+    private static void sample(SiteUnderTest site, ResourceUse use) throws IOException {
+        Path data = site.cluster().data();
+        for (String node : SiteRound.SURVIVORS) {
+            use.sampleNode(site.name() + "-" + node, data.resolve(node));
+        }
+        String database = ClusterUnderTest.databaseOf("w1");
+        use.sampleDatabase(site.name() + "-" + database, data.resolve(database));
+    }
+}

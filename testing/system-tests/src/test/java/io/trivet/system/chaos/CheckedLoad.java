@@ -1,0 +1,158 @@
+package io.trivet.system.chaos;
+
+import io.trivet.client.TrivetClientOptions;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.check.BankLedger;
+import io.trivet.system.check.CallRecorder;
+import io.trivet.system.check.DatabaseChecker;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.ClusterInspector;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.TestHttpClient;
+import io.trivet.system.load.NodeRotation;
+import io.trivet.system.support.ProgressLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+
+/** Runs single operations, a bank and backups against a cluster. Then it verifies their history and the stored data. */
+public final class CheckedLoad implements AutoCloseable {
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(240);
+
+    /** The longest time that a client waits for a paused node. */
+    private static final int LONG_TIMEOUT_MILLIS = 2_000;
+
+    private static final int SHORT_TIMEOUT_MILLIS = 600;
+    private static final int CONNECTIONS_PER_NODE = 32;
+
+    // A run with fewer successes for each minute of faults has checked too little of the bank.
+    private static final int MIN_TRANSFERS = 100;
+    private static final int MIN_READS = 5;
+    private static final int MIN_BACKUPS = 2;
+
+    private final ClientEventLoop loop = new ClientEventLoop();
+    private final CallRecorder recorder = new CallRecorder();
+    private final ClusterUnderTest target;
+    private final Options options;
+    private final ProgressLog progress;
+    private final TestHttpClient http;
+    private final TestHttpClient shortTimeoutHttp;
+    private final ChaosLoad load;
+    private final BankLoad bank;
+    private final BankBackups backups;
+    private final ClusterInspector inspector;
+
+    /**
+     * @param prefix the keys of the single operations, which must not exist yet
+     * @param pauseMillis how long each client waits between two operations
+     * @param security creates client options that lack only the addresses
+     * @param files the directory for the newest backup, and for the history after a failure
+     */
+    public record Options(
+            String prefix, long pauseMillis, HttpAccess access, Supplier<TrivetClientOptions> security, Path files) {}
+
+    public CheckedLoad(ClusterUnderTest target, Options options, ProgressLog progress, SplittableRandom random) {
+        this.target = target;
+        this.options = options;
+        this.progress = progress;
+        http = new TestHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, LONG_TIMEOUT_MILLIS, options.access());
+        shortTimeoutHttp =
+                new TestHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, SHORT_TIMEOUT_MILLIS, options.access());
+        NodeRotation nodes = new NodeRotation(target.nodes());
+        load = new ChaosLoad(loop, http, shortTimeoutHttp, nodes, recorder, options, random.split());
+        bank = load.createBank(random.split());
+        backups = new BankBackups(
+                loop.vertx(), () -> clientOptions(nodes), options.files().resolve("bank.backup"), progress);
+        inspector = new ClusterInspector(loop, http, target);
+    }
+
+    private TrivetClientOptions clientOptions(NodeRotation nodes) {
+        return options.security()
+                .get()
+                .setAddresses(nodes.all().stream()
+                        .map(node -> options.access().url(node.port()))
+                        .toList());
+    }
+
+    /**
+     * Returns faults for this load's cluster. The load follows when they add or remove a worker.
+     *
+     * @param resizable the same cluster, if it supports adding and removing workers
+     */
+    public ChaosFaultGenerator faults(Optional<LocalTestCluster> resizable, SplittableRandom random) {
+        return new ChaosFaultGenerator(
+                target,
+                new DrainFaults(loop, http, target, inspector),
+                resizable.map(cluster -> new MembershipFaults(cluster, load, inspector)),
+                random);
+    }
+
+    ClusterInspector inspector() {
+        return inspector;
+    }
+
+    public void start() throws IOException {
+        bank.start();
+        backups.start();
+        load.start();
+    }
+
+    /** Fails if a client has already seen a violation. */
+    public void check() {
+        load.check();
+        bank.check();
+        backups.check();
+    }
+
+    /** Whether enough transfers, reads and backups of the bank have succeeded for faults of this length. */
+    public boolean hasCheckedEnough(Duration time) {
+        BankLoad.Counts counts = bank.counts();
+        return counts.transfers() >= MIN_TRANSFERS * time.toMinutes()
+                && counts.reads() >= MIN_READS * time.toMinutes()
+                && backups.checked() >= MIN_BACKUPS * time.toMinutes();
+    }
+
+    /** Call this when all faults are repaired. The cluster must recover under load, and then the clients stop. */
+    public void stop() {
+        progress.log("All faults are repaired: %s.", load.summary());
+        progress.log("The bank: %s; %d backups.", bank.counts(), backups.checked());
+        inspector.awaitSettled();
+        check();
+        load.stop();
+        backups.stop();
+        bank.stop();
+    }
+
+    /** Compares the databases, so all other clients must have stopped too. Returns a summary of the history. */
+    public String verify() {
+        load.writeAll();
+        Map<String, String> values = load.readAll();
+        Map<String, String> balances = bank.verify();
+        inspector.awaitSettled();
+        DatabaseChecker databases = new DatabaseChecker(loop.vertx(), target);
+        databases.awaitEqualDigests(inspector.partitions());
+        databases.awaitThreeReplicas(options.prefix(), values);
+        databases.awaitThreeReplicas(BankLedger.ACCOUNT_PREFIX, balances);
+        progress.log("%,d keys exist, each on exactly three workers. All replica digests match.", values.size());
+        return recorder.assertLinearizable(CHECK_TIMEOUT);
+    }
+
+    public void saveDiagnostics() throws IOException {
+        target.saveDiagnostics(options.files());
+        recorder.save(options.files().resolve("history"));
+        progress.log("The logs and the call history are in %s.", options.files().toAbsolutePath());
+    }
+
+    @Override
+    public void close() {
+        backups.close();
+        http.close();
+        shortTimeoutHttp.close();
+        loop.close();
+    }
+}

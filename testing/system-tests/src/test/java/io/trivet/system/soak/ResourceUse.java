@@ -1,0 +1,107 @@
+package io.trivet.system.soak;
+
+import io.trivet.system.cluster.HostShell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Samples the memory, threads, connections and disk space of nodes on Linux, and finds those that keep growing. */
+public final class ResourceUse {
+    /** The last third of the samples may exceed the middle third by this factor. The first third is the warm-up. */
+    private static final double NOISE = 1.1;
+
+    /** Small counts, such as those of threads, also vary by this number. */
+    private static final long SMALL_NOISE = 3;
+
+    private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(60));
+    private static final String JCMD =
+            Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+
+    private final Map<String, List<Long>> samples = new LinkedHashMap<>();
+    private final Map<String, String> pids = new LinkedHashMap<>();
+    private final Path histograms;
+
+    /** @param histograms the directory for the heap's classes at each sample, which show what has grown */
+    public ResourceUse(Path histograms) throws IOException {
+        this.histograms = Files.createDirectories(histograms);
+    }
+
+    /** @param directory the node's directory in a local cluster */
+    public void sampleNode(String name, Path directory) throws IOException {
+        String pid = Files.readString(directory.resolve("pid")).strip();
+        if (!pids.computeIfAbsent(name, first -> pid).equals(pid)) {
+            throw new AssertionError(name + " was restarted, which hides its leaks.");
+        }
+        // The histogram starts with a full collection, so it counts only live objects.
+        String histogram = SHELL.run(List.of(JCMD, pid, "GC.class_histogram"));
+        int number = add(name + " live heap, KiB", find("Total +\\d+ +(\\d+)", histogram) / 1_024);
+        Files.writeString(histograms.resolve(name + "-" + number + ".txt"), histogram);
+        String status = Files.readString(Path.of("/proc", pid, "status"));
+        add(name + " resident memory, MiB", find("VmRSS:\\s+(\\d+)", status) / 1_024);
+        add(name + " threads", find("Threads:\\s+(\\d+)", status));
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc", pid, "fd"))) {
+            add(name + " connections and files", descriptors.count());
+        }
+    }
+
+    /** @param directory the directory of a PostgreSQL server in a local cluster */
+    public void sampleDatabase(String name, Path directory) {
+        add(name + " tables, MiB", mebibytes(directory.resolve("data/base")));
+        add(name + " write-ahead log, MiB", mebibytes(directory.resolve("data/pg_wal")));
+    }
+
+    private static long mebibytes(Path directory) {
+        // PostgreSQL may delete a file meanwhile, which du reports as a failure.
+        return find("(?m)^(\\d+)\\t", SHELL.run("sh", "-c", "du -sm \"$0\" || true", directory.toString()));
+    }
+
+    private int add(String figure, long value) {
+        List<Long> series = samples.computeIfAbsent(figure, first -> new ArrayList<>());
+        series.add(value);
+        return series.size();
+    }
+
+    private static long find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        if (!matcher.find()) {
+            throw new AssertionError("Cannot find " + pattern + " in: " + text);
+        }
+        return Long.parseLong(matcher.group(1));
+    }
+
+    /** Returns the names of the figures that have not stopped growing. */
+    public List<String> growing() {
+        return samples.keySet().stream()
+                .filter(figure -> keepsGrowing(samples.get(figure)))
+                .toList();
+    }
+
+    static boolean keepsGrowing(List<Long> series) {
+        int third = series.size() / 3;
+        long middle = median(series.subList(third, series.size() - third));
+        long last = median(series.subList(series.size() - third, series.size()));
+        return last > Math.max(middle * NOISE, middle + SMALL_NOISE);
+    }
+
+    private static long median(List<Long> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
+    }
+
+    /** Returns one line for each figure, with all its samples. */
+    @Override
+    public String toString() {
+        return samples.entrySet().stream()
+                .map(figure -> "%-34s".formatted(figure.getKey())
+                        + figure.getValue().stream().map("%7d"::formatted).collect(Collectors.joining()))
+                .collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,19 @@
+package io.trivet.system.soak;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ResourceUseTest {
+    @Test
+    void findsSteadyGrowth() {
+        assertTrue(ResourceUse.keepsGrowing(List.of(100L, 106L, 112L, 118L, 124L, 130L, 136L, 142L, 148L)));
+    }
+
+    @Test
+    void ignoresTheWarmUpAndOnePeak() {
+        assertFalse(ResourceUse.keepsGrowing(List.of(10L, 50L, 90L, 100L, 102L, 99L, 101L, 300L, 103L)));
+    }
+}

@@ -1,0 +1,88 @@
+package io.trivet.system.soak;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.system.chaos.ChaosFault;
+import io.trivet.system.chaos.ChaosFaultGenerator;
+import io.trivet.system.chaos.CheckedLoad;
+import io.trivet.system.sites.SiteUnderTest;
+import io.trivet.system.sites.SiteWriter;
+import io.trivet.system.support.ProgressLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** The clients of one site during one round of the soak. Each round has new clients, so their records stay small. */
+public final class SiteRound implements AutoCloseable {
+    /** Faults never kill these nodes, because a restart would hide a leak. */
+    public static final List<String> SURVIVORS = List.of("c1", "w1");
+
+    public static final String PREFIX = "chaos/";
+
+    /** Leaves two cores enough time for both sites, and for the restarts of their nodes. */
+    private static final long PAUSE_MILLIS = 500;
+
+    private final SiteUnderTest site;
+    private final ProgressLog progress;
+    private final CheckedLoad load;
+    private final ChaosFaultGenerator faults;
+    private final LockedCounter locks;
+    private final ShortWatches watches;
+    private final SiteWriter writer;
+
+    /** Starts the clients. */
+    public SiteRound(SiteUnderTest site, int round, Path logs, ProgressLog progress, SplittableRandom random)
+            throws IOException {
+        this.site = site;
+        this.progress = progress;
+        CheckedLoad.Options options = new CheckedLoad.Options(
+                PREFIX + round + "/", PAUSE_MILLIS, site.access(), site::security, logs.resolve(site.name()));
+        load = new CheckedLoad(site.cluster(), options, progress, random.split());
+        faults = load.faults(Optional.empty(), random.split());
+        load.start();
+        locks = new LockedCounter(site.client());
+        watches = new ShortWatches(site.client());
+        writer = new SiteWriter(site);
+    }
+
+    /** Causes one fault and repairs it. */
+    public void causeFault() {
+        load.check();
+        ChaosFault fault = Stream.generate(faults::next)
+                .filter(next -> !(next.killsNode() && SURVIVORS.contains(next.target())))
+                .findFirst()
+                .orElseThrow();
+        progress.log("%s: %s", site.name(), fault.text());
+        fault.action().run();
+    }
+
+    public SiteWriter writer() {
+        return writer;
+    }
+
+    /** @param time how long the faults have lasted */
+    public void stop(Duration time) {
+        assertTrue(load.hasCheckedEnough(time), "Too few transfers, reads or backups of the bank succeeded.");
+        load.stop();
+        writer.stop();
+        progress.log("%s; %s; %s.", writer, locks.stopAndVerify(), watches.stopAndVerify());
+    }
+
+    /** Both sites must have stopped and caught up. */
+    public void verify() {
+        progress.log("%s: %s.", site.name(), load.verify());
+    }
+
+    public void saveDiagnostics() throws IOException {
+        load.saveDiagnostics();
+    }
+
+    @Override
+    public void close() {
+        load.close();
+    }
+}
