@@ -56,16 +56,22 @@ final class CliFailure extends RuntimeException {
             default -> NOT_DONE;
         };
         String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";
-        return new CliFailure(code, failure.getMessage() + hint);
+        String message =
+                failure.type().equals("unreachable") ? withOwnOptions(failure.getMessage()) : failure.getMessage();
+        return new CliFailure(code, message + hint);
+    }
+
+    static CliFailure ofClientOption(IllegalArgumentException invalid) {
+        return usage(withOwnOptions(String.valueOf(invalid.getMessage())));
     }
 
     /** Replaces the Java client's names of options with the names on the command line. */
-    static CliFailure ofClientOption(IllegalArgumentException invalid) {
-        String message = String.valueOf(invalid.getMessage());
+    private static String withOwnOptions(String clientMessage) {
+        String message = clientMessage;
         for (Map.Entry<String, String> option : CLIENT_OPTIONS.entrySet()) {
             message = message.replace("'" + option.getKey() + "'", option.getValue());
         }
-        return usage(message);
+        return message;
     }
 
     int exitCode() {

@@ -2,6 +2,7 @@ package io.trivet.cli;
 
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -9,9 +10,8 @@ import java.util.stream.Stream;
 final class HostSettings {
     static final int CONTROLLERS = 2;
     static final int MAP_VOTERS = 3;
-    static final int WORKER_HTTP_PORT = 8000;
 
-    private static final Ports WORKER = new Ports(WORKER_HTTP_PORT, 5701, 5801);
+    private static final Ports WORKER = new Ports(8000, 5701, 5801);
     private static final Ports CONTROLLER = new Ports(8001, 5702, 5802);
     /** Debian's default cluster has port 5432, and further clusters take the ports right after it. */
     private static final int POSTGRES_PORT = 5440;
@@ -25,6 +25,14 @@ final class HostSettings {
                         hosts.stream().limit(CONTROLLERS).map(host -> host + ":" + CONTROLLER.cluster()),
                         hosts.stream().limit(MAP_VOTERS).map(host -> host + ":" + WORKER.cluster()))
                 .toList();
+    }
+
+    /** Names several workers, so that commands still work while one of them is down. */
+    static String clientUrls(List<String> hosts) {
+        return hosts.stream()
+                .limit(MAP_VOTERS)
+                .map(host -> "https://" + host + ":" + WORKER.http())
+                .collect(Collectors.joining(","));
     }
 
     static JsonObject worker(int number, String host, List<String> seedNodes) {

@@ -109,11 +109,12 @@ final class InitCommand implements Callable<Integer> {
                 - On each machine, run:
                     trivet-prepare-database && systemctl enable --now trivet-worker trivet-controller
                 - Connect to the cluster:
-                    export TRIVET_URL=https://%2$s:%3$d TRIVET_CACERT=%1$s/ca.crt
+                    export TRIVET_URL=%3$s
+                    export TRIVET_CACERT=%1$s/ca.crt
                     trivet status --token-file %1$s/admin.token
                 - Keep %1$s secret. You need it to add hosts and users, and to renew certificates.
                 - The tokens of admin, backup and prometheus expire on %4$s. See 'trivet users --help'.\
-                """, out, hosts.get(0), HostSettings.WORKER_HTTP_PORT, LocalDate.ofInstant(expiry, ZoneOffset.UTC));
+                """, out, hosts.get(0), HostSettings.clientUrls(hosts), LocalDate.ofInstant(expiry, ZoneOffset.UTC));
         return 0;
     }
 

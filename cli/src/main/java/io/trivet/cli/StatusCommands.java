@@ -67,6 +67,9 @@ final class StatusCommands {
             if (unavailable == 0) {
                 sites().ifPresent(line -> table.row("Sites", line));
             }
+            if (unavailable > 0 || underReplicated > 0) {
+                table.row("Next step", "'trivet doctor' names the cause");
+            }
             table.print(streams);
         }
 

@@ -118,7 +118,8 @@ final class UsersCommand {
         String token = StoredToken.randomToken();
         StoredToken stored = StoredToken.of(token, expiry.toInstant());
         store.accept(stored);
-        note("The " + describe(stored) + ". Save it now, because " + file + " has only its hash.");
+        note("The " + describe(stored) + ". Save it now, because " + file
+                + " has only its hash. Give the new file to every node.");
         print(token);
     }
 

@@ -206,7 +206,7 @@ final class WorkerServer implements LineageSource {
     private void checkLineageAndServe(int assignedNumber, WorkerState state) {
         number = assignedNumber;
         membership.serveAs(number, settings.lanes());
-        LOG.info("This is worker {}. Asking other workers to verify that the database is not a backup or copy", number);
+        LOG.info("Asking other workers to verify that the database is not a backup or copy");
         LineageCollector.run(
                         state.commitCounter()::lineage,
                         gateway.endpoint(),

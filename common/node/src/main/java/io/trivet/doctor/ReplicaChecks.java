@@ -92,8 +92,8 @@ record ReplicaChecks(Examination found) {
                 "These partitions still serve, but they tolerate fewer further failures.",
                 down.isEmpty()
                         ? "Wait until the cluster has copied them. \"trivet status\" shows the progress."
-                        : "Bring back " + down + ". Otherwise the cluster rebuilds the replicas after REPLACE_AFTER,"
-                                + " if enough workers are left. \"trivet rebalance\" starts that now."));
+                        : "Bring back " + down + ". If enough other workers are left, the cluster rebuilds the replicas"
+                                + " after REPLACE_AFTER, or at once after \"trivet rebalance\"."));
     }
 
     private static String downWorkers(PartitionHealth health) {

@@ -3,6 +3,7 @@ package io.trivet.client;
 import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.NotDoneException;
 import io.trivet.api.WriteOptions;
@@ -90,6 +91,27 @@ class SecureClientIT {
                     .getMessage()
                     .contains("TLS failed"));
         }
+    }
+
+    @Test
+    void namesTheOptionForAnUnknownAuthority() {
+        TrivetClient client = TrivetClient.create(vertx, serve(authority.server("w1"), new JsonObject()));
+        WriteOptions brief = new WriteOptions().setTimeout(Duration.ofMillis(400));
+        awaitInCluster(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
+                .getMessage()
+                .contains("check 'caPath'"));
+    }
+
+    @Test
+    void explainsPlainHttpToAnHttpsPort() {
+        HttpServer server = vertx.createHttpServer()
+                .requestHandler(request -> request.response().setStatusCode(400).end("This port serves only HTTPS."))
+                .listen(0, "127.0.0.1")
+                .await();
+        TrivetClient client = TrivetClient.create(vertx, "http://127.0.0.1:" + server.actualPort());
+        String message =
+                assertThrows(NotDoneException.class, client.get("a")::await).getMessage();
+        assertTrue(message.contains("Use https://"), message);
     }
 
     private String file(String name) {

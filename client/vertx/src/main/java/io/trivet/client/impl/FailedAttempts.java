@@ -1,6 +1,7 @@
 package io.trivet.client.impl;
 
 import io.netty.handler.ssl.NotSslRecordException;
+import java.security.cert.CertPathBuilderException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,10 @@ final class FailedAttempts {
             // Netty's message is a hex dump of the response.
             return Problem.local(
                     Problem.UNREACHABLE, "TLS failed: the port does not use TLS; its URL may need http://");
+        }
+        if (cause instanceof CertPathBuilderException) {
+            return Problem.local(
+                    Problem.UNREACHABLE, "TLS failed: an unknown authority has signed the certificate; check 'caPath'");
         }
         String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
         return Problem.local(Problem.UNREACHABLE, failure instanceof SSLException ? "TLS failed: " + text : text);

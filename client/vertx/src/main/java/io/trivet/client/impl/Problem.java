@@ -35,7 +35,14 @@ record Problem(int status, String type, String detail, JsonObject fields) {
         try {
             return of(status, new JsonObject(body));
         } catch (DecodeException | ClassCastException notAnObject) {
-            return of(status, new JsonObject());
+            // A node and most proxies answer plain HTTP on an HTTPS port with a text.
+            return status == 400 && body.toString().contains("HTTPS")
+                    ? new Problem(
+                            status,
+                            UNEXPECTED,
+                            "The port serves only HTTPS. Use https:// in its URL.",
+                            new JsonObject())
+                    : of(status, new JsonObject());
         }
     }
 
