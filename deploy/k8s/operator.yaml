@@ -90,7 +90,7 @@ spec:
                     The operator finalizes an upgrade once all workers have been ready for this long. You cannot go
                     back afterwards. The default is 24h. With "never", run "trivet upgrade finalize" yourself.
                   type: string
-                  pattern: '^(never|[0-9]{1,5}[smh])$'
+                  pattern: '^(never|[0-9]{1,5}[smhd])$'
                 settings:
                   description: Settings for all nodes, as in docs/reference/settings.md. A change restarts one node at a time.
                   type: object

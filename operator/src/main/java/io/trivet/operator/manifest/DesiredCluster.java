@@ -33,7 +33,7 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
     public Optional<Duration> finalizeAfter() {
         return Optional.of(text("/finalizeUpgradeAfter").orElse("24h"))
                 .filter(text -> !text.equals("never"))
-                .map(text -> Duration.parse("PT" + text));
+                .map(text -> Duration.parse((text.endsWith("d") ? "P" : "PT") + text));
     }
 
     public boolean usesHttps() {
