@@ -296,7 +296,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "64de6054-7f09-3c98-b97c-c6a594b0b9f7"
+        trivet.io/spec-hash: "ead550ab-8c51-319e-98b8-c622c5a4c2b2"
       labels:
         app.kubernetes.io/component: "worker"
         app.kubernetes.io/name: "trivet"

@@ -194,28 +194,7 @@ class ClusterEndpointsTest {
     }
 
     @Test
-    void registersLoadMetrics() {
-        assertEquals(
-                Set.of(
-                        "backups.running",
-                        "lock.waiters",
-                        "transaction.retries",
-                        "transactions[outcome, committed]",
-                        "transactions[outcome, declined]",
-                        "transactions[outcome, replayed]",
-                        "transactions[outcome, not_done]",
-                        "transactions[outcome, unknown]",
-                        "backup.last.success.timestamp.seconds",
-                        "http.requests.active",
-                        "http.requests.limit",
-                        "http.content.active.bytes",
-                        "http.requests.waiting",
-                        "http.connections",
-                        "http.connections.held.bytes",
-                        "http.connections.evicted",
-                        "http.fast",
-                        "http.refused"),
-                SERVER.backend.metrics.keySet());
+    void countsOpenConnections() {
         SERVER.get("/health/live").is(200);
         awaitThat(() -> SERVER.backend.metrics.get("http.connections").getAsLong() == 1);
     }

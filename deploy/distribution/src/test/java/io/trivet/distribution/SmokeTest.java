@@ -3,7 +3,7 @@ package io.trivet.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.ReferencePage;
+import io.trivet.fixture.GeneratedFile;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,7 @@ class SmokeTest extends VertxRunFixture {
                         {"operations": [{"op": "increment", "key": "a"}, {"op": "increment", "key": "b"}]}"""))
                 .build();
         assertEquals(200, client.send(transaction, BodyHandlers.ofString()).statusCode());
-        ReferencePage.assertUpToDate("metrics.md", MetricsTable.markdown(metrics(0), metrics(1)));
+        GeneratedFile.assertPageUpToDate("metrics.md", MetricsTable.markdown(metrics(0), metrics(1)));
         awaitWorkerMetric("trivet_store_up{node=\"w1\"} 1.0");
         postgres.stopImmediately();
         awaitWorkerMetric("trivet_store_up{node=\"w1\"} 0.0");

@@ -1,5 +1,6 @@
 package io.trivet.operator.manifest;
 
+import io.trivet.fixture.GeneratedFile;
 import static io.trivet.operator.manifest.TestResources.demo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -66,11 +67,7 @@ final class ClusterManifestsTest {
                     }
                     expected.append(KUBERNETES.asYaml(object));
                 });
-        Path correct = Files.writeString(Path.of("target/plain.yaml"), expected).toAbsolutePath();
-        assertEquals(
-                expected.toString(),
-                Files.readString(TestResources.K8S.resolve("plain.yaml")),
-                "Run: cp " + correct + " deploy/k8s/");
+GeneratedFile.assertUpToDate(TestResources.K8S.resolve("plain.yaml"), expected.toString());
     }
 
     /** If this fails, a new default in the definition or a new formula would restart the workers of every user. */
@@ -181,7 +178,7 @@ final class ClusterManifestsTest {
                                 .map(Map.Entry::getKey)
                                 .sorted()
                                 .toList(),
-                        "Update deploy/helm/templates/_schemas.tpl, and generate deploy/k8s/operator.yaml again."));
+                        "Update deploy/helm/templates/_schemas.tpl. Then run the command in docs/internals/operator.md."));
     }
 
     @Test

@@ -67,6 +67,7 @@ final class StepPlannerTest {
             finalize after the trial            | 4 | 4 | upgraded                                         | FINALIZE
             a restart prolongs the trial        | 4 | 4 | upgraded p2=young                                | NONE
             leave the finalization to the user  | 4 | 4 | upgraded after=never                             | NONE
+            a trial of days                     | 4 | 4 | upgraded after=7d                                | NONE
             never finalize during a rollback    | 4 | 4 | upgraded controllers                             | WAIT
             replace a deleted claim             | 4 | 4 | p1=claim                                         | RESTART 1
             replace the disk of a halted node   | 4 | 4 | p1=claim+HALTED w1=down missing controllers      | RESTART 1

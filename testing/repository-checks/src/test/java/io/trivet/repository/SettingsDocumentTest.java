@@ -3,7 +3,7 @@ package io.trivet.repository;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.controller.ControllerVerticle;
-import io.trivet.fixture.ReferencePage;
+import io.trivet.fixture.GeneratedFile;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingsTable;
 import io.trivet.worker.WorkerVerticle;
@@ -23,7 +23,7 @@ final class SettingsDocumentTest {
 
     @Test
     void thePageListsEverySetting() throws IOException {
-        ReferencePage.assertUpToDate("settings.md", SettingsTable.markdown(groups()));
+        GeneratedFile.assertPageUpToDate("settings.md", SettingsTable.markdown(groups()));
     }
 
     @Test
