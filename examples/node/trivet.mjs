@@ -11,22 +11,27 @@ export function uuid7() {
   return `${millis.slice(0, 8)}-${millis.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
-/** Returns the status and the body. Every attempt has the same idempotency key, so a write counts once. */
-export async function call(method, path, { body, key, wait = 0 } = {}) {
-  const headers = key ? { ...AUTH, "Idempotency-Key": key } : AUTH;
+/** Returns the status, the body and the headers. Every attempt has the same idempotency key, so a write counts once. */
+export async function call(method, path, { body, key, headers, wait = 0 } = {}) {
+  headers = { ...AUTH, ...headers, ...(key && { "Idempotency-Key": key }) };
   const deadline = Date.now() + (wait + 20) * 1000;
-  for (let attempt = 0; Date.now() < deadline; attempt++) {
+  let failure;
+  while (Date.now() < deadline) {
+    const url = URLS[0];
     try {
       const signal = AbortSignal.timeout((wait + 2) * 1000);
-      const response = await fetch(URLS[attempt % URLS.length] + path, { method, body, headers, signal });
-      const text = await response.text();
-      if (response.status < 500) return { status: response.status, text };
-    } catch {
-      // The node is down or paused.
+      const response = await fetch(url + path, { method, body, headers, signal });
+      const bytes = Buffer.from(await response.arrayBuffer());
+      failure = `${bytes}`;
+      if (!response.ok && failure.includes("idempotency-key-too-old")) break; // An earlier attempt may have been applied.
+      if (response.status < 500) return { status: response.status, bytes, text: `${bytes}`, headers: response.headers };
+    } catch (error) {
+      failure = error.cause ?? error; // The node is down or paused, or its certificate is not trusted.
     }
+    URLS.push(...URLS.splice(URLS.indexOf(url), 1)); // Later calls try this node last.
     await sleep(100);
   }
-  throw new Error(`The outcome of ${method} ${path} is unknown.`);
+  throw new Error(`The outcome of ${method} ${path} is unknown: ${failure}`);
 }
 
 /** Yields each event's name and data, and resumes at another node. List the keys again after "reset". */
@@ -59,7 +64,7 @@ export async function* watch(prefix) {
   }
 }
 
-/** Waits for the lock, renews it in the background, and releases it when the work has ended. */
+/** Waits for the lock, renews it in the background, and releases it when the work has ended. Sets `lost` if a renewal fails. */
 export async function withLock(name, seconds, work) {
   const path = `/v1/locks/${encodeURIComponent(name)}`;
   const leaseId = randomUUID();
@@ -68,9 +73,11 @@ export async function withLock(name, seconds, work) {
     answer = await call("POST", `${path}?lease=${seconds}s&wait=5s`, { key: leaseId, wait: 5 });
   } while (answer.status === 409 && answer.text.includes("lock-timeout"));
   if (answer.status !== 200) throw new Error(answer.text);
-  const renewals = setInterval(() => call("PUT", `${path}?lease_id=${leaseId}`).catch(console.error), seconds * 250);
+  const lease = { ...JSON.parse(answer.text), lost: false };
+  const renew = () => call("PUT", `${path}?lease_id=${leaseId}`).then(({ status }) => status === 200, () => false);
+  const renewals = setInterval(async () => { if (!(await renew())) lease.lost = true; }, seconds * 250);
   try {
-    return await work(JSON.parse(answer.text));
+    return await work(lease);
   } finally {
     clearInterval(renewals);
     await call("DELETE", `${path}?lease_id=${leaseId}`);

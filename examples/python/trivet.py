@@ -1,5 +1,5 @@
 """Calls Trivet with only Python's standard library. Run it with: python3 trivet.py"""
-import contextlib, http.client, itertools, json, os, secrets, threading, time
+import contextlib, http.client, itertools, json, os, secrets, ssl, threading, time
 import urllib.error, urllib.parse, urllib.request, uuid
 
 URLS = os.environ.get("TRIVET_URL", "http://localhost:8000").split(",")
@@ -11,23 +11,29 @@ def uuid7():
     return uuid.UUID(int=millis << 80 | 7 << 76 | secrets.randbits(12) << 64 | 2 << 62 | secrets.randbits(62))
 
 
-def call(method, path, body=None, key=None, wait=0):
-    """Returns the status and the body. Every attempt has the same idempotency key, so a write counts once."""
-    headers = {**AUTH, "Idempotency-Key": str(key)} if key else AUTH
+def call(method, path, body=None, key=None, headers={}, wait=0):
+    """Returns the status, the body and the headers. Every attempt has the same idempotency key, so a write counts once."""
+    headers = {**AUTH, **headers, **({"Idempotency-Key": str(key)} if key else {})}
     deadline = time.monotonic() + wait + 20
-    for url in itertools.cycle(URLS):
+    while time.monotonic() < deadline:
+        url = URLS[0]
         try:
             request = urllib.request.Request(url + path, body, headers, method=method)
             with urllib.request.urlopen(request, timeout=wait + 2) as response:
-                return response.status, response.read().decode()
+                return response.status, response.read(), response.headers
         except urllib.error.HTTPError as error:
+            failure = error.read()
+            if b"idempotency-key-too-old" in failure:
+                break  # An earlier attempt may have been applied.
             if error.code < 500:
-                return error.code, error.read().decode()
-        except (OSError, http.client.HTTPException):
-            pass  # The node is down or paused.
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"The outcome of {method} {path} is unknown.")
+                return error.code, failure, error.headers
+        except (OSError, http.client.HTTPException) as error:
+            if isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError):
+                raise
+            failure = error  # The node is down or paused.
+        URLS[:] = sorted(URLS, key=url.__eq__)  # Later calls try this node last.
         time.sleep(0.1)
+    raise RuntimeError(f"The outcome of {method} {path} is unknown: {failure}")
 
 
 def watch(prefix):
@@ -53,29 +59,32 @@ def watch(prefix):
 
 @contextlib.contextmanager
 def lock(name, seconds=15):
-    """Waits for the lock, renews it in the background, and releases it at the end."""
+    """Waits for the lock, renews it in the background, and releases it at the end. Sets the event "lost" if a renewal fails."""
     path, lease_id = "/v1/locks/" + urllib.parse.quote(name, safe=""), uuid.uuid4()
-    status, body = 409, "lock-timeout"
-    while status == 409 and "lock-timeout" in body:  # The same id keeps our place in the queue.
-        status, body = call("POST", f"{path}?lease={seconds}s&wait=5s", key=lease_id, wait=5)
+    status, body = 409, b"lock-timeout"
+    while status == 409 and b"lock-timeout" in body:  # The same id keeps our place in the queue.
+        status, body, _ = call("POST", f"{path}?lease={seconds}s&wait=5s", key=lease_id, wait=5)
     if status != 200:
         raise RuntimeError(body)
-    released = threading.Event()
+    released, lost = threading.Event(), threading.Event()
 
     def renew():
-        while not released.wait(seconds / 4) and call("PUT", f"{path}?lease_id={lease_id}")[0] == 200:
-            pass
+        try:
+            while not released.wait(seconds / 4) and call("PUT", f"{path}?lease_id={lease_id}")[0] == 200:
+                pass
+        finally:
+            lost.set()
 
     threading.Thread(target=renew, daemon=True).start()
     try:
-        yield json.loads(body)
+        yield {**json.loads(body), "lost": lost}
     finally:
         released.set()
         call("DELETE", f"{path}?lease_id={lease_id}")
 
 
 if __name__ == "__main__":
-    print("Visits:", call("POST", "/v1/kv/example/visits?increment=1", key=uuid7())[1])
+    print("Visits:", call("POST", "/v1/kv/example/visits?increment=1", key=uuid7())[1].decode())
 
     for event, data in watch("example/python/"):
         if event == "ready":
