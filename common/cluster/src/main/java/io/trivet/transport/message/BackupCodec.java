@@ -10,12 +10,8 @@ import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentCodec;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** The part of {@link RpcCodec} that encodes the requests of backups and restores, and their responses. */
 final class BackupCodec {
@@ -92,10 +88,7 @@ final class BackupCodec {
         out.writeByte(STATUSES.indexOf(response.status()));
         out.writeList(response.values(), RpcCodec::writeListedKey);
         out.writeList(response.deleted(), ByteWriter::writeBytes);
-        out.writeList(new TreeMap<>(response.intents()).entrySet(), (to, entry) -> {
-            to.writeBytes(entry.getKey());
-            IntentCodec.write(to, entry.getValue());
-        });
+        out.writeMap(response.intents(), ByteWriter::writeBytes, IntentCodec::write);
     }
 
     static BackupResponse readResponse(ByteReader in) {
@@ -103,16 +96,6 @@ final class BackupCodec {
                 STATUSES.get(in.readByte(STATUSES.size() - 1)),
                 in.readList(RpcCodec.MIN_LISTED_KEY_BYTES, RpcCodec::readListedKey),
                 in.readList(1, ByteReader::readBytes),
-                readIntents(in));
-    }
-
-    private static Map<Bytes, Intent> readIntents(ByteReader in) {
-        TreeMap<Bytes, Intent> intents = new TreeMap<>();
-        for (int left = in.readCount(1); left > 0; left--) {
-            Bytes key = in.readBytes();
-            require(intents.isEmpty() || intents.lastKey().compareTo(key) < 0, "intents out of order");
-            intents.put(key, IntentCodec.read(in));
-        }
-        return intents;
+                in.readMap(ByteReader::readBytes, IntentCodec::read));
     }
 }

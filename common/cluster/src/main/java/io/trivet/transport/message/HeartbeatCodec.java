@@ -15,13 +15,8 @@ import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.vertx.core.buffer.Buffer;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /** Encodes heartbeats and database lineages. */
 public final class HeartbeatCodec {
@@ -122,37 +117,18 @@ public final class HeartbeatCodec {
     }
 
     private static void writePartitionReport(ByteWriter out, PartitionReport report) {
-        writeByPartition(out, report.leaderBallots(), ByteWriter::writeBallot);
-        writeByPartition(out, report.syncedEpochs(), (to, epoch) -> to.writeVarint(epoch));
+        out.writeMap(report.leaderBallots(), ByteWriter::writePartition, ByteWriter::writeBallot);
+        out.writeMap(report.syncedEpochs(), ByteWriter::writePartition, (to, epoch) -> to.writeVarint(epoch));
         out.writeVarint(report.verifiedCount());
         out.writeVarint(report.missedWrites());
     }
 
     private static PartitionReport readPartitionReport(ByteReader in) {
         return new PartitionReport(
-                readByPartition(in, Long.BYTES, ByteReader::readBallot),
-                readByPartition(in, 1, each -> each.readVarint(Integer.MAX_VALUE)),
+                in.readMap(ByteReader::readPartition, ByteReader::readBallot),
+                in.readMap(ByteReader::readPartition, each -> each.readVarint(Integer.MAX_VALUE)),
                 in.readVarint(Integer.MAX_VALUE),
                 in.readVarint(Integer.MAX_VALUE));
-    }
-
-    private static <T> void writeByPartition(ByteWriter out, Map<Integer, T> map, BiConsumer<ByteWriter, T> value) {
-        out.writeList(new TreeMap<>(map).entrySet(), (to, entry) -> {
-            to.writePartition(entry.getKey());
-            value.accept(to, entry.getValue());
-        });
-    }
-
-    private static <T> Map<Integer, T> readByPartition(
-            ByteReader in, int minValueBytes, Function<ByteReader, T> value) {
-        TreeMap<Integer, T> map = new TreeMap<>();
-        int count = in.readCount(1 + minValueBytes);
-        for (int i = 0; i < count; i++) {
-            int partition = in.readPartition();
-            require(map.isEmpty() || map.lastKey() < partition, "partitions out of order");
-            map.put(partition, value.apply(in));
-        }
-        return Collections.unmodifiableMap(map);
     }
 
     private static void writeStoreReport(ByteWriter out, StoreReport store) {

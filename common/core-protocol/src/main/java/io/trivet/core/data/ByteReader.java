@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -159,6 +161,17 @@ public final class ByteReader {
             list.add(element.apply(this));
         }
         return Collections.unmodifiableList(list);
+    }
+
+    public <K extends Comparable<K>, V> SortedMap<K, V> readMap(
+            Function<ByteReader, K> key, Function<ByteReader, V> value) {
+        SortedMap<K, V> map = new TreeMap<>();
+        for (int left = readCount(2); left > 0; left--) {
+            K next = key.apply(this);
+            require(map.isEmpty() || map.lastKey().compareTo(next) < 0, "entries out of order");
+            map.put(next, value.apply(this));
+        }
+        return Collections.unmodifiableSortedMap(map);
     }
 
     public <T> Optional<T> readOptional(Function<ByteReader, T> content) {

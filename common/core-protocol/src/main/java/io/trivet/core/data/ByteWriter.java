@@ -6,7 +6,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
@@ -134,6 +136,15 @@ public final class ByteWriter {
     public <T> void writeList(Collection<T> values, BiConsumer<ByteWriter, T> element) {
         writeVarint(values.size());
         values.forEach(value -> element.accept(this, value));
+    }
+
+    /** Writes the entries in the order of their keys. */
+    public <K extends Comparable<K>, V> void writeMap(
+            Map<K, V> map, BiConsumer<ByteWriter, K> key, BiConsumer<ByteWriter, V> value) {
+        writeList(new TreeMap<>(map).entrySet(), (to, entry) -> {
+            key.accept(to, entry.getKey());
+            value.accept(to, entry.getValue());
+        });
     }
 
     public <T> void writeOptional(Optional<T> value, BiConsumer<ByteWriter, T> content) {

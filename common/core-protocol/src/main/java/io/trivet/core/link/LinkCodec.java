@@ -53,16 +53,14 @@ public final class LinkCodec {
     }
 
     public static void writePage(ByteWriter out, FeedPage page) {
-        SiteCodec.writeMap(out, page.rows(), ByteWriter::writeBytes, SiteCodec::writeRow);
+        out.writeMap(page.rows(), ByteWriter::writeBytes, SiteCodec::writeRow);
         page.cursor().write(out);
         out.writeBoolean(page.complete());
     }
 
     public static FeedPage readPage(ByteReader in) {
         return new FeedPage(
-                SiteCodec.readMap(in, ByteReader::readBytes, SiteCodec::readRow),
-                FeedCursor.read(in),
-                in.readBoolean());
+                in.readMap(ByteReader::readBytes, SiteCodec::readRow), FeedCursor.read(in), in.readBoolean());
     }
 
     // ---------------------------------------------------------------- between sites
@@ -90,7 +88,7 @@ public final class LinkCodec {
         out.writeVarint(response.round());
         out.writeList(response.received(), ByteWriter::writeBallot);
         out.writeVarint(response.partitions());
-        SiteCodec.writeMap(out, response.pages(), ByteWriter::writePartition, LinkCodec::writePage);
+        out.writeMap(response.pages(), ByteWriter::writePartition, LinkCodec::writePage);
         out.writeOptional(response.failure(), ByteWriter::writeString);
     }
 
@@ -99,7 +97,7 @@ public final class LinkCodec {
                 in.readVarint(),
                 in.readList(1, ByteReader::readBallot),
                 in.readVarint(MAX_PARTITIONS),
-                SiteCodec.readMap(in, ByteReader::readPartition, LinkCodec::readPage),
+                in.readMap(ByteReader::readPartition, LinkCodec::readPage),
                 in.readOptional(ByteReader::readString));
     }
 }

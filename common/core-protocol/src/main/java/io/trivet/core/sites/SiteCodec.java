@@ -5,10 +5,8 @@ import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -32,25 +30,6 @@ public final class SiteCodec {
         T value = read.apply(in);
         in.requireEnd();
         return value;
-    }
-
-    public static <K, V> void writeMap(
-            ByteWriter out, Map<K, V> map, BiConsumer<ByteWriter, K> key, BiConsumer<ByteWriter, V> value) {
-        out.writeList(map.entrySet(), (to, entry) -> {
-            key.accept(to, entry.getKey());
-            value.accept(to, entry.getValue());
-        });
-    }
-
-    public static <K extends Comparable<K>, V> SortedMap<K, V> readMap(
-            ByteReader in, Function<ByteReader, K> key, Function<ByteReader, V> value) {
-        SortedMap<K, V> map = new TreeMap<>();
-        for (int left = in.readCount(2); left > 0; left--) {
-            K next = key.apply(in);
-            ByteReader.require(map.isEmpty() || map.lastKey().compareTo(next) < 0, "entries out of order");
-            map.put(next, value.apply(in));
-        }
-        return map;
     }
 
     // ---------------------------------------------------------------- plans
@@ -200,10 +179,10 @@ public final class SiteCodec {
     }
 
     private static <T> void writeBySite(ByteWriter out, SortedMap<SiteId, T> values, BiConsumer<ByteWriter, T> write) {
-        writeMap(out, values, SiteCodec::writeSite, write);
+        out.writeMap(values, SiteCodec::writeSite, write);
     }
 
     private static <T> SortedMap<SiteId, T> readBySite(ByteReader in, Function<ByteReader, T> read) {
-        return readMap(in, SiteCodec::readSite, read);
+        return in.readMap(SiteCodec::readSite, read);
     }
 }

@@ -23,13 +23,11 @@ public record SiteOffer(SitePlan plan, SiteProposal proposal) {
             SiteCodec.writePlan(out, plan);
             out.writeString(proposal.self());
             out.writeString(proposal.cluster());
-            SiteCodec.writeMap(
-                    out,
+            out.writeMap(
                     proposal.urls(),
                     ByteWriter::writeString,
                     (to, urls) -> to.writeList(urls, ByteWriter::writeString));
-            SiteCodec.writeMap(
-                    out,
+            out.writeMap(
                     proposal.homes(),
                     ByteWriter::writeString,
                     (to, home) -> to.writeOptional(home, ByteWriter::writeString));
@@ -44,7 +42,7 @@ public record SiteOffer(SitePlan plan, SiteProposal proposal) {
         return new SiteProposal(
                 in.readString(),
                 in.readString(),
-                SiteCodec.readMap(in, ByteReader::readString, from -> from.readList(1, ByteReader::readString)),
-                SiteCodec.readMap(in, ByteReader::readString, from -> from.readOptional(ByteReader::readString)));
+                in.readMap(ByteReader::readString, from -> from.readList(1, ByteReader::readString)),
+                in.readMap(ByteReader::readString, from -> from.readOptional(ByteReader::readString)));
     }
 }
