@@ -159,7 +159,7 @@ final class ClusterMapManager {
                 .update(change)
                 .onSuccess(chosen -> chosen.ifPresent(this::announce))
                 .onFailure(cause -> {
-                    if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
+                    if (cause instanceof ClusterMapCodec.LaterVersionException) {
                         exitAsMisfit.accept(cause.getMessage());
                     }
                 });

@@ -29,6 +29,14 @@ public final class ClusterMapCodec {
 
     private ClusterMapCodec() {}
 
+    /** A controller can fail before it announces a finalization. Only the map has the new version then. */
+    public static final class LaterVersionException extends IllegalArgumentException {
+        private LaterVersionException(Release reader) {
+            super("this node runs " + reader + ", but an upgrade was finalized. No data was changed."
+                    + " Install the later release on that node again.");
+        }
+    }
+
     public static byte[] encode(ClusterMap map) {
         ByteWriter out = new ByteWriter();
         writeHeader(out, map.header());
@@ -40,11 +48,6 @@ public final class ClusterMapCodec {
 
     public static ClusterMap decode(byte[] bytes) {
         return decode(bytes, Release.OWN);
-    }
-
-    /** Reads the map of any release. */
-    public static int clusterVersionOf(byte[] bytes) {
-        return new ByteReader(bytes).readVarint(Integer.MAX_VALUE);
     }
 
     /** Refuses the map of a cluster version above the reader's, so that an old node can neither use nor change it. */
@@ -72,7 +75,9 @@ public final class ClusterMapCodec {
 
     private static ClusterMap.Header readHeader(ByteReader in, Release reader) {
         int clusterVersion = in.readVarint(Integer.MAX_VALUE);
-        require(clusterVersion <= reader.highest(), "unknown cluster version " + clusterVersion);
+        if (clusterVersion > reader.highest()) {
+            throw new LaterVersionException(reader);
+        }
         return new ClusterMap.Header(
                 clusterVersion,
                 in.readUuid(),

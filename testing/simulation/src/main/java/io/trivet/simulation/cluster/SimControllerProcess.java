@@ -12,6 +12,7 @@ import io.trivet.core.planning.UpgradePlanner.LiveNode;
 import io.trivet.core.topology.BootstrapSafetyCheck;
 import io.trivet.core.topology.BootstrapSafetyCheck.DiscoveredWorker;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
@@ -157,7 +158,7 @@ final class SimControllerProcess {
                 .compose(elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
                 .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen))
                 .onFailure(cause -> {
-                    if (cause instanceof ReplicatedClusterMap.LaterVersionException) {
+                    if (cause instanceof ClusterMapCodec.LaterVersionException) {
                         exitAsMisfit();
                     }
                 });

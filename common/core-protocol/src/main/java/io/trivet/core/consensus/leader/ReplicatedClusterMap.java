@@ -47,38 +47,13 @@ public final class ReplicatedClusterMap {
         return leader.elected();
     }
 
-    /** Returns the chosen map, or empty before bootstrap. */
-    public Future<Optional<ClusterMap>> read() {
-        return update(map -> Optional.empty());
-    }
-
     /**
      * Proposes the result of {@code change} unless it is empty, and returns the map that is chosen afterwards. Fails
-     * with a {@link LaterVersionException} if this release may not use the chosen map.
+     * with a {@link ClusterMapCodec.LaterVersionException} if this release may not use the chosen map.
      */
     public Future<Optional<ClusterMap>> update(Function<Optional<ClusterMap>, Optional<ClusterMap>> change) {
-        return leader.rewrite(
-                        KEY,
-                        row -> row.filter(this::isTooNew).isPresent()
-                                ? Optional.empty()
-                                : change.apply(row.map(this::decode)).map(ReplicatedClusterMap::encode))
+        return leader.rewrite(KEY, row -> change.apply(row.map(this::decode)).map(ReplicatedClusterMap::encode))
                 .map(row -> row.map(this::decode));
-    }
-
-    /** A controller can fail before it announces a finalization. No heartbeat has the new version then. */
-    public static final class LaterVersionException extends RuntimeException {
-        private LaterVersionException(Release own) {
-            super(
-                    "this node runs " + own + ", but an upgrade was finalized. No data was changed."
-                            + " Install the later release on that node again.",
-                    null,
-                    false,
-                    false);
-        }
-    }
-
-    private boolean isTooNew(Row row) {
-        return ClusterMapCodec.clusterVersionOf(bytesOf(row)) > release.highest();
     }
 
     private static KeyState.Content encode(ClusterMap map) {
@@ -86,14 +61,8 @@ public final class ReplicatedClusterMap {
     }
 
     private ClusterMap decode(Row row) {
-        if (isTooNew(row)) {
-            throw new LaterVersionException(release);
-        }
-        return ClusterMapCodec.decode(bytesOf(row), release);
-    }
-
-    private static byte[] bytesOf(Row row) {
-        return ((KeyState.Content.Value) row.state().content()).bytes().array();
+        KeyState.Content.Value value = (KeyState.Content.Value) row.state().content();
+        return ClusterMapCodec.decode(value.bytes().array(), release);
     }
 
     /** Switches to the voters of a newly chosen map. */
