@@ -28,7 +28,7 @@ final class WorkerStateTest {
             new WorkerDatabase.StartState(OWN, List.of(60L, 40L), Optional.empty(), Map.of(OTHER.identity(), OTHER)));
 
     private static LaneStatus report(Status state, String reason, int partition, Map<UUID, DatabaseLineage> seen) {
-        PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 1, 10L * partition, 0, 0, 0, 0);
+        PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 10L * partition, 0, 0, 0, 0);
         return new LaneStatus(
                 state, reason, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, Optional.of(stats), seen);
     }

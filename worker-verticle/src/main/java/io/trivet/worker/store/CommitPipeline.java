@@ -161,14 +161,12 @@ final class CommitPipeline {
         private static final long NANOS_PER_MICRO = 1_000;
 
         private long statements;
-        private long writes;
         private long rows;
         private long lastMicros;
         private long totalMicros;
 
         void record(FencedStatement.Load load, long nanos) {
             statements++;
-            writes += load.writes();
             rows += load.rows();
             lastMicros = nanos / NANOS_PER_MICRO;
             totalMicros += lastMicros;
@@ -176,7 +174,7 @@ final class CommitPipeline {
 
         PostgresStore.Stats stats(FencedStatement.Load waiting, int inFlight) {
             return new PostgresStore.Stats(
-                    statements, writes, rows, lastMicros, totalMicros, inFlight, waiting.writes(), waiting.bytes());
+                    statements, rows, lastMicros, totalMicros, inFlight, waiting.writes(), waiting.bytes());
         }
     }
 }

@@ -49,7 +49,6 @@ final class LaneConnector {
     /** The connections, prepared statements and initial state of a new {@link PostgresStore}. */
     record Connected(
             Fence fence,
-            DatabaseLineage lineage,
             List<PgConnection> connections,
             Map<String, PreparedStatement> commits,
             Map<String, PreparedStatement> reads,
@@ -77,13 +76,11 @@ final class LaneConnector {
                 .compose(ended -> PostgresServerCheck.requireDiskSpace(commits))
                 .compose(checked -> Fence.raise(commits, lane))
                 .compose(fence -> LineageQuery.requireSameDatabase(commits, known)
-                        .compose(lineage -> new LogTable(lane, commits::preparedQuery)
-                                .recover(fence.commitCount())
-                                .map(lineage))
-                        .compose(lineage -> prepare(commits, fence, lineage)));
+                        .compose(own -> new LogTable(lane, commits::preparedQuery).recover(fence.commitCount()))
+                        .compose(recovered -> prepare(commits, fence)));
     }
 
-    private Future<Connected> prepare(PgConnection commits, Fence fence, DatabaseLineage lineage) {
+    private Future<Connected> prepare(PgConnection commits, Fence fence) {
         Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
         Future<Map<String, PreparedStatement>> forReads =
                 openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS);
@@ -97,7 +94,6 @@ final class LaneConnector {
                         .apply(List.of(FencedQuery.NO_ARGUMENT)))
                 .map(acceptorStates -> new Connected(
                         fence,
-                        lineage,
                         List.copyOf(opened),
                         forCommits.result(),
                         forReads.result(),

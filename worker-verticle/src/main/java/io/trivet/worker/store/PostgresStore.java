@@ -33,7 +33,6 @@ public final class PostgresStore implements ReplicaStorage {
     private final StoreContext context;
     private final int lane;
     private final int lanes;
-    private final DatabaseLineage lineageAtConnect;
     private final List<PgConnection> connections;
     private final Fence fence;
     private final StoreQueries queries;
@@ -49,7 +48,6 @@ public final class PostgresStore implements ReplicaStorage {
         this.context = context;
         this.lane = lane;
         this.lanes = lanes;
-        this.lineageAtConnect = connected.lineage();
         this.connections = connected.connections();
         this.fence = connected.fence();
         this.queries = new StoreQueries(connected, context, this::fail);
@@ -81,11 +79,6 @@ public final class PostgresStore implements ReplicaStorage {
         return new LaneConnector(context, lane, known)
                 .connect()
                 .map(connected -> new PostgresStore(context, lane, lanes, connected));
-    }
-
-    /** Returns the lineage as it was just after this store raised the fence. */
-    public DatabaseLineage lineageAtConnect() {
-        return lineageAtConnect;
     }
 
     /** Returns the lane's durable commit count, which is safe to announce to other workers. */
@@ -295,18 +288,16 @@ public final class PostgresStore implements ReplicaStorage {
     /**
      * A snapshot of a store's write activity. The totals restart with each new store.
      *
-     * @param statements the number of committed statements, which contained {@code writes} and {@code rows}
+     * @param statements the number of committed statements, which contained {@code rows}
      * @param inFlight statements that were sent and await a response
      * @param waiting writes that were not sent yet
      * @param waitingBytes the approximate size of the waiting writes
      */
     public record Stats(
             long statements,
-            long writes,
             long rows,
             long lastCommitMicros,
             long totalCommitMicros,
-
             int inFlight,
             int waiting,
             long waitingBytes) {}

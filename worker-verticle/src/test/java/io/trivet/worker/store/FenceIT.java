@@ -181,7 +181,7 @@ class FenceIT {
         await(store.commit(ReplicaStorage.Write.removal(P, Bytes.utf8("x"), TestRows.stamp(1, 1))));
         assertEquals(before + 2, store.store().commitCount());
         DatabaseLineage announced = process.lineage(store.store().commitCount());
-        assertEquals(announced, await(process.connecting(0, announced)).lineageAtConnect());
+        assertEquals(before + 2, await(process.connecting(0, announced)).commitCount());
         DatabaseLineage tooMuch = process.lineage(store.store().commitCount() + 1);
         assertEquals(
                 Kind.OUTDATED,
