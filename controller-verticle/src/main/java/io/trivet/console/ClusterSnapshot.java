@@ -59,14 +59,7 @@ record ClusterSnapshot(
     private static Map<String, Integer> draining(ClusterMap map) {
         return map.workers().stream()
                 .filter(worker -> worker.state() == WorkerInfo.State.DRAINING)
-                .collect(
-                        Collectors.toMap(WorkerInfo::name, worker -> replicaCount(map, worker.number()), Integer::sum));
-    }
-
-    private static int replicaCount(ClusterMap map, int worker) {
-        return (int) map.partitions().stream()
-                .filter(assignment -> assignment.config().replicas().contains(worker))
-                .count();
+                .collect(Collectors.toMap(WorkerInfo::name, worker -> map.replicaCount(worker.number()), Integer::sum));
     }
 
     boolean isFullyAvailable() {

@@ -79,11 +79,6 @@ public final class NodeList {
                 .isPresent();
     }
 
-    /** An unknown worker also counts as silent. */
-    public boolean isWorkerSilent(int worker) {
-        return liveWorker(worker).isEmpty();
-    }
-
     public boolean isSilent(NodeInfo node) {
         return heartbeatAgeMillis(node) > silentAfterMillis;
     }

@@ -1,7 +1,6 @@
 package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
@@ -79,18 +78,18 @@ final class NodeListTest implements NodeList.Listener {
 
     @Test
     void aWorkerWithARecentHeartbeatIsLive() {
-        assertTrue(nodeList.isWorkerSilent(3), "no heartbeat yet");
+        assertTrue(nodeList.liveWorker(3).isEmpty(), "no heartbeat yet");
         nodeList.onHeartbeat(worker("w3", A1, 3));
         now += 2_000;
-        assertFalse(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.liveWorker(3).isPresent());
         assertEquals(
                 "trivet.w3." + A1 + ".lane1",
                 nodeList.liveWorker(3).orElseThrow().addressForPartition(7));
         now += 1;
-        assertTrue(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.liveWorker(3).isEmpty());
         assertTrue(nodeList.snapshot().worker(3).isPresent(), "silent, but not forgotten");
         nodeList.onHeartbeat(worker("w3", A1, 3));
-        assertFalse(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.liveWorker(3).isPresent());
         assertEquals(List.of("+" + A1), events);
     }
 
@@ -98,13 +97,13 @@ final class NodeListTest implements NodeList.Listener {
     void anExitedNodeIsSilentUntilItsNextHeartbeat() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         nodeList.markExited(B1);
-        assertFalse(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.liveWorker(3).isPresent());
         nodeList.markExited(A1);
         nodeList.markExited(A1);
-        assertTrue(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.liveWorker(3).isEmpty());
         assertTrue(nodeList.snapshot().worker(3).isPresent(), "still listed");
         nodeList.onHeartbeat(worker("w3", A1, 3));
-        assertFalse(nodeList.isWorkerSilent(3));
+        assertTrue(nodeList.liveWorker(3).isPresent());
         assertEquals(List.of("+" + A1, "-" + A1), events);
     }
 

@@ -74,9 +74,17 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     private List<Item> items(Bytes after, boolean values) {
         List<Item> items = new ArrayList<>();
         for (Map.Entry<Bytes, KeyState> entry : workers.states.entrySet()) {
-            if (entry.getKey().compareTo(after) > 0) {
-                Row row = new Row(entry.getValue().etag(), entry.getValue());
-                Item.of(entry.getKey(), row, values).ifPresent(items::add);
+            KeyState state = entry.getValue();
+            if (entry.getKey().compareTo(after) > 0 && state.content() instanceof KeyState.Content.Value value) {
+                items.add(new Item(
+                        entry.getKey(),
+                        state.etag(),
+                        state.version(),
+                        value.mediaType(),
+                        value.length(),
+                        state.expiresAt(),
+                        state.writtenAt(),
+                        Optional.of(value.bytes()).filter(bytes -> values)));
             }
         }
         return items;

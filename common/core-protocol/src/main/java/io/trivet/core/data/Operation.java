@@ -27,10 +27,6 @@ public record Operation(
         return new Operation(id, key, other, precondition, fingerprint, gateway, answeredBelow);
     }
 
-    public Operation withId(OperationId newId) {
-        return new Operation(newId, key, action, precondition, fingerprint, gateway, answeredBelow);
-    }
-
     /** The read or write to perform. */
     public sealed interface Action
             permits Action.Get,

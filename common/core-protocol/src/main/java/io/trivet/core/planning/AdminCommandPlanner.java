@@ -38,7 +38,8 @@ public final class AdminCommandPlanner {
             recover.lost().stream().mapToObj(planner::worker).forEach(planner::refuseUnlessDown);
             return new QuorumRecovery(map, health, recover.lost()).run();
         }
-        return map; // Rebalance only makes the controller run the planner.
+        // Rebalance only makes the controller run the planner. The UpgradePlanner handles FinalizeUpgrade.
+        return map;
     }
 
     private ClusterMap drain(WorkerInfo worker) {

@@ -163,11 +163,6 @@ public record ClusterMap(
                 .findFirst();
     }
 
-    /** Returns the placement that each partition will have once its current replica change is complete. */
-    public List<PartitionPlacement> placements() {
-        return partitions.stream().map(PartitionPlacement::of).toList();
-    }
-
     public ClusterMapBuilder nextVersion() {
         return new ClusterMapBuilder(this);
     }

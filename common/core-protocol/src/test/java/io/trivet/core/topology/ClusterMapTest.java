@@ -123,10 +123,8 @@ class ClusterMapTest {
 
         assertEquals(
                 new PartitionPlacement(WorkerSet.of(1, 2, 3), PartitionPlacement.NO_LEADER),
-                next.placements().get(0));
-        assertEquals(
-                new PartitionPlacement(WorkerSet.of(1, 2, 3), 1),
-                next.placements().get(1));
+                PartitionPlacement.of(next.assignment(0)));
+        assertEquals(new PartitionPlacement(WorkerSet.of(1, 2, 3), 1), PartitionPlacement.of(next.assignment(1)));
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.trivet.http.backend;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.List;
@@ -42,24 +41,7 @@ public interface KeyListing {
             int size,
             long expiresAt,
             long writtenAt,
-            Optional<Bytes> value) {
-
-        /** Returns empty for a tombstone. */
-        public static Optional<Item> of(Bytes key, Row row, boolean values) {
-            if (!(row.state().content() instanceof KeyState.Content.Value value)) {
-                return Optional.empty();
-            }
-            return Optional.of(new Item(
-                    key,
-                    row.state().etag(),
-                    row.state().version(),
-                    value.mediaType(),
-                    value.bytes().length(),
-                    row.state().expiresAt(),
-                    row.state().writtenAt(),
-                    values ? Optional.of(value.bytes()) : Optional.empty()));
-        }
-    }
+            Optional<Bytes> value) {}
 
     /**
      * Keys in byte order.

@@ -53,7 +53,7 @@ public final class ClusterEndpoints {
                 .put("answered_by", cluster.self().node().name())
                 .put("nodes", toJsonArray(cluster.nodes()));
         cluster.activeController().ifPresent(name -> json.put("active_controller", name));
-        if (map.recoveredInVersion() > 0) {
+        if (map.wasRecovered()) {
             json.put("last_recovery_map_version", map.recoveredInVersion());
         }
         UpgradePlanner upgrade = NodeStatus.upgradeOf(map, cluster.nodes());
