@@ -27,7 +27,7 @@ import picocli.CommandLine.ScopeType;
                 turn. The report shows the median of the rounds. Finally, a separate cluster loses a worker, and its \
                 recovery is timed. All processes and their data are removed afterwards.
 
-                Without options, the benchmark measures the performance targets, which takes about an hour.
+                Without options, the benchmark runs all workloads, which takes about an hour.
                 """, footer = """
                 %n--quick and --clients run only put, get, mix and hot, unless --only names other workloads.
                 Requires Linux and the Debian packages wrk and etcd-server.

@@ -16,8 +16,6 @@ import java.util.stream.IntStream;
 
 /** Increments one key from many clients, and verifies that each increment was applied exactly once. */
 public record HotKeyLoad(Counter counter, List<Integer> ports, int clients, Cancellation cancellation) implements Load {
-    private static final String LOST = " increments LOST";
-    private static final String TWICE = " increments APPLIED TWICE";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Override
@@ -30,11 +28,6 @@ public record HotKeyLoad(Counter counter, List<Integer> ports, int clients, Canc
                         cancellation)
                 .run(duration);
         return verify(outcome, value() - before);
-    }
-
-    /** Returns whether the remark reports lost or duplicated increments. */
-    public static boolean isViolation(String remark) {
-        return remark.endsWith(LOST) || remark.endsWith(TWICE);
     }
 
     private Client client(int port) {
@@ -54,9 +47,9 @@ public record HotKeyLoad(Counter counter, List<Integer> ports, int clients, Canc
         long acknowledged = sample.operations();
         List<String> remarks = new ArrayList<>(sample.remarks());
         if (increase < acknowledged) {
-            remarks.add((acknowledged - increase) + LOST);
+            remarks.add((acknowledged - increase) + " increments LOST");
         } else if (increase > acknowledged + outcome.unknown()) {
-            remarks.add((increase - acknowledged - outcome.unknown()) + TWICE);
+            remarks.add((increase - acknowledged - outcome.unknown()) + " increments APPLIED TWICE");
         }
         long violations = remarks.size() - sample.remarks().size();
         return new LoadSample(

@@ -141,7 +141,6 @@ public record BenchmarkPlan(List<Group> groups) {
                 List.of(Workload.PUT, Workload.GET),
                 List.of(1, 64, 256),
                 List.of(Subject.TRIVET, Subject.TRIVET_HTTP, Subject.TRIVET_CLIENT, Subject.ETCD_GRPC)))),
-        /** Covers the performance targets. */
         DEFAULT(List.of(
                 Sweep.of(DataSet.DEFAULT, List.of(1, 64, 256)),
                 new Sweep(DataSet.LARGE_VALUES, List.of(Workload.PUT, Workload.GET), List.of(64), Sweep.STORES),

@@ -1,10 +1,8 @@
 package io.trivet.benchmark.report;
 
 import io.trivet.benchmark.load.LoadSample;
-import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
-import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryResult;
 import java.util.EnumMap;
@@ -25,24 +23,12 @@ public record BenchmarkResults(
         Map<ProcessKind, Double> idleCores,
         List<MeasurementResult> all,
         Optional<RecoveryResult> recovery) {
-    Optional<MeasurementResult> find(Workload workload, DataSet data, int connections, Subject subject) {
-        return find(new Measurement(workload, data, connections, subject));
-    }
-
-    Optional<MeasurementResult> find(Measurement measurement) {
+    /** Returns the result's rate divided by the other subject's rate for the same workload. */
+    Optional<Double> ratio(MeasurementResult result, Subject to) {
         return all.stream()
-                .filter(result -> result.measurement().equals(measurement))
-                .findFirst();
-    }
-
-    /** Returns the measurement's rate divided by the other subject's rate for the same workload. */
-    Optional<Double> ratio(Measurement measurement, Subject to) {
-        return ratio(measurement, measurement.withSubject(to));
-    }
-
-    Optional<Double> ratio(Measurement measurement, Measurement to) {
-        return find(measurement)
-                .flatMap(one -> find(to).filter(other -> other.rate() > 0).map(other -> one.rate() / other.rate()));
+                .filter(other -> other.measurement().equals(result.measurement().withSubject(to)) && other.rate() > 0)
+                .findFirst()
+                .map(other -> result.rate() / other.rate());
     }
 
     public boolean isEmpty() {

@@ -4,7 +4,6 @@ import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
-import io.trivet.benchmark.report.PerformanceTargets.Target;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.RecoveryResult;
 import io.trivet.benchmark.system.RecoveryResult.Interval;
@@ -21,12 +20,9 @@ public record JsonResults(BenchmarkResults results) {
         results.machine().forEach(machine::put);
         JsonArray measurements = new JsonArray();
         results.all().forEach(result -> measurements.add(json(result)));
-        JsonArray targets = new JsonArray();
-        new PerformanceTargets(results).all().forEach(target -> targets.add(json(target)));
         JsonObject all = new JsonObject()
                 .put("machine", machine)
                 .put("idle", json(results.idleCores()))
-                .put("targets", targets)
                 .put("cells", measurements);
         results.recovery().ifPresent(recovery -> all.put("heal", json(recovery)));
         return all;
@@ -58,15 +54,6 @@ public record JsonResults(BenchmarkResults results) {
 
     private static JsonObject json(Interval interval) {
         return json(interval.sample()).put("lost_client_seconds", interval.lostClientSeconds());
-    }
-
-    private static JsonObject json(Target target) {
-        JsonObject json = new JsonObject()
-                .put("name", target.name())
-                .put("wanted", target.wanted())
-                .put("verdict", target.verdict());
-        target.measured().ifPresent(figure -> json.put("found", figure));
-        return json;
     }
 
     private static JsonObject json(MeasurementResult result) {

@@ -45,7 +45,7 @@ final class ReportRows {
         private static String ratioToEtcd(MeasurementResult result, BenchmarkResults results) {
             Optional<Double> ratio = result.measurement().subject() == Subject.ETCD
                     ? Optional.empty()
-                    : results.ratio(result.measurement(), Subject.ETCD);
+                    : results.ratio(result, Subject.ETCD);
             return ratio.map("%.2f"::formatted).orElse("");
         }
 

@@ -15,7 +15,7 @@ public record TextResults(BenchmarkResults results) {
     private static final String FACT = "%-14s %s%n";
 
     public String text() {
-        return Stream.of(machine(), figures(), resources(), recovery(), targets())
+        return Stream.of(machine(), figures(), resources(), recovery())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
     }
@@ -83,14 +83,5 @@ public record TextResults(BenchmarkResults results) {
         return Stream.of(Stream.of(rows.title()), facts, figures)
                 .flatMap(part -> part)
                 .collect(Collectors.joining("\n", "", "\n"));
-    }
-
-    private String targets() {
-        return new PerformanceTargets(results)
-                .all().stream()
-                        .map(target -> "%-66s %9s %10s  %s%n"
-                                .formatted(target.name(), target.wanted(), target.found(), target.verdict()))
-                        .collect(Collectors.joining(
-                                "", "%-66s %9s %10s%n".formatted("Targets", "target", "measured"), ""));
     }
 }

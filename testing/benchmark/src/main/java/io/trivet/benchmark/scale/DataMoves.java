@@ -42,7 +42,7 @@ record DataMoves(TrivetSystem trivet, BenchmarkContext context, ScaleFigures fig
         figures.add(
                 during, samples.stream().mapToDouble(LoadSample::rate).average().orElse(0));
         figures.add(name("seconds for this refill"), seconds);
-        figures.compare(during, before, "at least 0.7");
+        figures.compare(during, before);
     }
 
     /** Removes the worker again, so that later measurements have the same cluster. */
@@ -53,7 +53,7 @@ record DataMoves(TrivetSystem trivet, BenchmarkContext context, ScaleFigures fig
         double seconds = awaitMoves(() -> context.cancellation().sleep(POLL_INTERVAL));
         String moved = name("rows moved per second");
         figures.add(moved, (trivet.countRows(added) - rowsBefore) / seconds);
-        figures.compare(moved, name(KeyGrowth.LOADING), "at least 2");
+        figures.compare(moved, name(KeyGrowth.LOADING));
         trivet.runLocal("remove", "w" + added);
     }
 

@@ -132,12 +132,12 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
         }
         for (Workload workload : WORKLOADS) {
             String own = name(Subject.TRIVET, data, rate(workload));
-            figures.compare(own, name(Subject.ETCD, data, rate(workload)), "at least 1.2");
-            figures.compare(own, name(Subject.ETCD_GRPC, data, rate(workload)), "no target");
-            figures.compare(own, name(Subject.TRIVET, smallest, rate(workload)), "at least 0.7");
+            figures.compare(own, name(Subject.ETCD, data, rate(workload)));
+            figures.compare(own, name(Subject.ETCD_GRPC, data, rate(workload)));
+            figures.compare(own, name(Subject.TRIVET, smallest, rate(workload)));
         }
-        figures.compare(name(Subject.TRIVET, data, LOADING), name(Subject.ETCD, data, LOADING), "at least 0.6");
-        figures.compare(name(Subject.TRIVET, data, PAGE), name(Subject.ETCD, data, PAGE), "at most 3");
-        figures.compare(name(Subject.TRIVET, data, RESTART), name(Subject.TRIVET, smallest, RESTART), "at most 2");
+        figures.compare(name(Subject.TRIVET, data, LOADING), name(Subject.ETCD, data, LOADING));
+        figures.compare(name(Subject.TRIVET, data, PAGE), name(Subject.ETCD, data, PAGE));
+        figures.compare(name(Subject.TRIVET, data, RESTART), name(Subject.TRIVET, smallest, RESTART));
     }
 }

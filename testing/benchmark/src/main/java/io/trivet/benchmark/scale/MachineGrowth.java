@@ -27,11 +27,11 @@ record MachineGrowth(ScaleOptions options, ScaleFigures figures) {
             inNewDirectory.accept(context -> measure(
                     () -> TrivetSystem.start(context, options.location().port(), workers, TlsMode.OFF), TRIVET));
         }
-        compare(TRIVET, 9, "at least 2.7");
+        compare(TRIVET, 9);
         for (int nodes : options.trivetOnly() ? List.<Integer>of() : List.of(3, 5)) {
             inNewDirectory.accept(context -> measure(() -> EtcdSystem.start(context, nodes), List.of(Subject.ETCD)));
         }
-        compare(List.of(Subject.ETCD), 5, "no target");
+        compare(List.of(Subject.ETCD), 5);
     }
 
     private void measure(Supplier<SystemUnderTest> start, List<Subject> subjects) {
@@ -60,9 +60,9 @@ record MachineGrowth(ScaleOptions options, ScaleFigures figures) {
         }
     }
 
-    private void compare(List<Subject> subjects, int machines, String target) {
+    private void compare(List<Subject> subjects, int machines) {
         subjects.forEach(subject -> WORKLOADS.forEach(
-                workload -> figures.compare(name(subject, machines, workload), name(subject, 3, workload), target)));
+                workload -> figures.compare(name(subject, machines, workload), name(subject, 3, workload))));
     }
 
     private static String name(Subject subject, int machines, Workload workload) {

@@ -53,9 +53,9 @@ final class ScaleFigures {
     }
 
     /** Does nothing unless both figures were measured. */
-    void compare(String name, String base, String target) {
+    void compare(String name, String base) {
         if (figures.containsKey(name) && figures.containsKey(base)) {
-            ratios.add("%6.2f (%s): %s, against %s".formatted(median(name) / median(base), target, name, base));
+            ratios.add("%6.2f: %s, against %s".formatted(median(name) / median(base), name, base));
         }
     }
 
@@ -65,7 +65,7 @@ final class ScaleFigures {
     }
 
     void printRatios() {
-        output.accept("\nRatios of the medians, with their targets:");
+        output.accept("\nRatios of the medians:");
         ratios.forEach(output);
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         usageHelpWidth = 100,
         description = """
         Measures how the speed changes with more keys and with more machines, beside etcd. Prints each figure as it is \
-        measured, and finally the ratios that have a target. Without options, this takes about an hour.
+        measured, and finally the ratios between them. Without options, this takes about an hour.
         """,
         footer = "%nThe part machines must run as root, because it limits the CPU time with cgroups.")
 public final class ScaleOptions {

@@ -40,11 +40,6 @@ public record RecoveryResult(
         return lostWorker.copiedRows() / seconds();
     }
 
-    /** Returns the client-seconds without a success since the kill. */
-    public long lostClientSeconds() {
-        return untilDown.lostClientSeconds() + recovering.lostClientSeconds();
-    }
-
     public long errors() {
         return before.sample().errors()
                 + untilDown.sample().errors()

@@ -27,7 +27,7 @@ class HotKeyLoadTest {
     void reportsLostAndDuplicatedIncrements() {
         assertEquals(List.of("1 increments LOST"), verify(10, 2, 9).remarks());
         assertEquals(List.of("1 increments APPLIED TWICE"), verify(10, 2, 13).remarks());
-        assertTrue(verify(10, 0, 9).remarks().stream().allMatch(HotKeyLoad::isViolation));
+        assertEquals(1, verify(10, 0, 11).errors());
         assertEquals(1, verify(10, 0, 9).errors());
     }
 }
