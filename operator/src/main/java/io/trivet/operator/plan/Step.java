@@ -35,7 +35,7 @@ public record Step(Action action, int target, String reason, String message) {
     }
 
     public boolean isDone() {
-        return reason.equals(DONE.reason);
+        return action == Action.NONE && this != PAUSED;
     }
 
     public static Step waiting(String reason, String message) {
