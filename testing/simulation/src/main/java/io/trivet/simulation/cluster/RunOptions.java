@@ -29,10 +29,6 @@ public record RunOptions(
         return new RunOptions(operations, watched, true, transactions, sites, upgrades, traced, digested);
     }
 
-    public RunOptions withTransactions() {
-        return new RunOptions(operations, watched, backedUp, true, sites, upgrades, traced, digested);
-    }
-
     public RunOptions withSites() {
         return new RunOptions(operations, watched, backedUp, transactions, true, upgrades, traced, digested);
     }
