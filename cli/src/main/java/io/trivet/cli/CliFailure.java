@@ -20,6 +20,7 @@ final class CliFailure extends RuntimeException {
 
     private static final Map<String, String> CLIENT_OPTIONS = Map.ofEntries(
             Map.entry("addresses", "--url (TRIVET_URL)"),
+            Map.entry("loadBalancer", "--load-balancer"),
             Map.entry("token", "--token-file (TRIVET_TOKEN)"),
             Map.entry("caPath", "--cacert (TRIVET_CACERT)"),
             Map.entry("certPath", "--cert (TRIVET_CERT)"),

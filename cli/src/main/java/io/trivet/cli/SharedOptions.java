@@ -83,6 +83,14 @@ final class SharedOptions {
         return format == Format.JSON;
     }
 
+    /** Ignores TRIVET_URL and the default, which stand for the cluster and not for a certain node. */
+    String requireOneUrl() {
+        if (url == null || url.contains(",")) {
+            throw CliFailure.usage("Name exactly one node with --url. Nothing was changed.");
+        }
+        return url.strip();
+    }
+
     TrivetClientOptions toClientOptions(Map<String, String> environment) {
         String urls = Objects.requireNonNullElse(choose(url, environment.get("TRIVET_URL")), DEFAULT_URL);
         return new TrivetClientOptions()

@@ -62,6 +62,7 @@ public final class TrivetCli {
         commands.put("remove", WorkerCommands.Remove::new);
         commands.put("rebalance", WorkerCommands.Rebalance::new);
         commands.put("recover", WorkerCommands.Recover::new);
+        commands.put("leave", WorkerCommands.Leave::new);
         commands.put("upgrade", UpgradeCommand::new);
         commands.put("sites", SitesCommand::new);
     }

@@ -65,6 +65,22 @@ final class WorkerCommands {
 
     @Command(
             description = {
+                "Prepares one node for a restart.",
+                "The node at --url hands over the partitions that it leads. Only a restart makes it ready again."
+                        + " A worker refuses while a quorum depends on it; try again later."
+            },
+            footer = "  trivet leave --url https://10.0.0.1:8000")
+    static final class Leave extends ClientCommand {
+        @Override
+        int run() {
+            String url = shared.requireOneUrl();
+            client.admin().leave(url).await();
+            return done(JsonObject.of("url", url, "left", true), "Done. You can now restart the node.");
+        }
+    }
+
+    @Command(
+            description = {
                 "Continues after a lost quorum. This can lose data.",
                 "Describes the loss first, and asks for your confirmation."
             },

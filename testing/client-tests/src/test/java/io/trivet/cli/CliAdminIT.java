@@ -40,6 +40,9 @@ class CliAdminIT {
             JsonObject progress = JsonObject.of("moving", 0, "waiting", 0, "unavailable", 0);
             response.end(JsonObject.of("map_version", version, "progress", progress, "nodes", JsonArray.of(worker))
                     .encode());
+        } else if (request.path().equals("/v1/leave")) {
+            accepted.incrementAndGet();
+            response.setStatusCode(204).end();
         } else if (request.path().matches(".*/(drain|rebalance)") || body.contains("the-id")) {
             accepted.incrementAndGet();
             response.setStatusCode(202).end("{\"map_version\":2}");
@@ -72,6 +75,19 @@ class CliAdminIT {
         assertEquals(0, accepted.get());
         trivet("0", "recover\n", "recover w1 --wait 0").exits(0);
         trivet("", "", "recover w1 --confirm the-id --wait 0").exits(0);
+    }
+
+    @Test
+    void leaveGoesOnlyToOneNamedNode() {
+        String url = "http://127.0.0.1:" + server.actualPort();
+        CliRun.of(url, "", new byte[0], "leave").exits(2);
+        CliRun.of(url, "", new byte[0], "leave --url " + url + ",http://127.0.0.1:1")
+                .exits(2);
+        assertTrue(trivet("", "", "leave --url " + url).exits(2).err().contains("--load-balancer must be off"));
+        assertEquals(0, accepted.get());
+        CliRun.of("http://127.0.0.1:1", "", new byte[0], "leave --timeout 30s --url " + url)
+                .exits(0);
+        assertEquals(1, accepted.get());
     }
 
     @Test
