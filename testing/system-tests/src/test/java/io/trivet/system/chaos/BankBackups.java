@@ -26,23 +26,25 @@ import java.util.function.Supplier;
 /** Takes one backup after another, as {@code trivet backup} does, and checks the sum of the accounts in each file. */
 final class BankBackups implements ProgressListener, AutoCloseable {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Vertx vertx;
     private final Supplier<TrivetClientOptions> clientOptions;
     private final ProgressLog progress;
     private final Path file;
+    private final Duration pause;
     private final BackupLocation location;
     private final AtomicInteger checked = new AtomicInteger();
     private CompletableFuture<Void> task = CompletableFuture.completedFuture(null);
     private volatile boolean running = true;
 
     /** @param file each backup replaces the previous one, so a wrong backup remains for inspection */
-    BankBackups(Vertx vertx, Supplier<TrivetClientOptions> clientOptions, Path file, ProgressLog progress) {
+    BankBackups(
+            Vertx vertx, Supplier<TrivetClientOptions> clientOptions, Path file, LoadPace pace, ProgressLog progress) {
         this.vertx = vertx;
         this.clientOptions = clientOptions;
         this.file = file;
+        this.pause = Duration.ofMillis(pace.backupPauseMillis());
         this.location = BackupLocation.parse(file.toString(), Map.of());
         this.progress = progress;
     }
@@ -62,7 +64,7 @@ final class BankBackups implements ProgressListener, AutoCloseable {
                 BankLedger.checkSum("The backup " + file.toAbsolutePath(), balances());
                 checked.incrementAndGet();
             }
-            TimedWait.sleep(PAUSE);
+            TimedWait.sleep(pause);
         }
     }
 

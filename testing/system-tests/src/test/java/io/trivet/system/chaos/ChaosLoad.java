@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 final class ChaosLoad {
 
     private static final int KEYS = 300;
-    private static final int CLIENTS_PER_NODE = 10;
-    private static final int PINNED_CLIENTS = 4;
+
+    private static final double PINNED_SHARE = 0.4;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ClientEventLoop loop;
@@ -40,7 +40,7 @@ final class ChaosLoad {
     private final SplittableRandom random;
     private final AtomicLong numbers = new AtomicLong();
     private final List<String> keys;
-    private final long pauseMillis;
+    private final LoadPace pace;
     private final List<ChaosClient> clients = new ArrayList<>();
     private final List<Future<Void>> ends = new ArrayList<>();
 
@@ -56,7 +56,7 @@ final class ChaosLoad {
         this.ports = ports;
         this.random = random;
         this.keys = IntStream.range(0, KEYS).mapToObj(i -> options.prefix() + i).toList();
-        this.pauseMillis = options.pauseMillis();
+        this.pace = options.pace();
         RetriedOperation.Recorders recorders = new RetriedOperation.Recorders(counts, recorder);
         this.longTimeout = new RetriedOperation.Sender(
                 loop.vertx(), longTimeout, ports, ports.at(0), recorders, longTimeout::isClosed);
@@ -66,7 +66,7 @@ final class ChaosLoad {
 
     /** The bank shares the nodes and the response counts with this load. */
     BankLoad createBank(SplittableRandom bankRandom) {
-        return new BankLoad(loop, longTimeout, shortTimeout, pauseMillis, bankRandom);
+        return new BankLoad(loop, longTimeout, shortTimeout, pace.pauseMillis(), bankRandom);
     }
 
     void start() {
@@ -77,12 +77,12 @@ final class ChaosLoad {
     void nodeUp(NodeUnderTest node) {
         ports.add(node);
         loop.call(() -> {
-            for (int i = 0; i < CLIENTS_PER_NODE; i++) {
-                boolean pinned = i < PINNED_CLIENTS;
+            for (int i = 0; i < pace.clientsPerNode(); i++) {
+                boolean pinned = i < Math.round(PINNED_SHARE * pace.clientsPerNode());
                 ChaosClient client = new ChaosClient(
                         (pinned ? longTimeout : shortTimeout).at(node),
                         pinned,
-                        pauseMillis,
+                        pace.pauseMillis(),
                         keys,
                         random.split(),
                         numbers::incrementAndGet);

@@ -31,7 +31,7 @@ public final class ChaosRun implements AutoCloseable {
         this.seed = seed;
         SplittableRandom random = new SplittableRandom(seed);
         CheckedLoad.Options options =
-                new CheckedLoad.Options("chaos/", 0, HttpAccess.PLAIN, TrivetClientOptions::new, logs);
+                new CheckedLoad.Options("chaos/", LoadPace.FULL, HttpAccess.PLAIN, TrivetClientOptions::new, logs);
         load = new CheckedLoad(target, options, progress, random.split());
         scheduler =
                 new ChaosScheduler(load.faults(resizable, random.split()), load.inspector(), progress, random.split());

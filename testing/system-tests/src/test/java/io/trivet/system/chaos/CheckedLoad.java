@@ -24,10 +24,6 @@ import java.util.function.Supplier;
 public final class CheckedLoad implements AutoCloseable {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(240);
 
-    /** The longest time that a client waits for a paused node. */
-    private static final int LONG_TIMEOUT_MILLIS = 2_000;
-
-    private static final int SHORT_TIMEOUT_MILLIS = 600;
     private static final int CONNECTIONS_PER_NODE = 32;
 
     // A run with fewer successes for each minute of faults has checked too little of the bank.
@@ -49,25 +45,30 @@ public final class CheckedLoad implements AutoCloseable {
 
     /**
      * @param prefix the keys of the single operations, which must not exist yet
-     * @param pauseMillis how long each client waits between two operations
+     *
      * @param security creates client options that lack only the addresses
      * @param files the directory for the newest backup, and for the history after a failure
      */
     public record Options(
-            String prefix, long pauseMillis, HttpAccess access, Supplier<TrivetClientOptions> security, Path files) {}
+            String prefix, LoadPace pace, HttpAccess access, Supplier<TrivetClientOptions> security, Path files) {}
 
     public CheckedLoad(ClusterUnderTest target, Options options, ProgressLog progress, SplittableRandom random) {
         this.target = target;
         this.options = options;
         this.progress = progress;
-        http = new TestHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, LONG_TIMEOUT_MILLIS, options.access());
-        shortTimeoutHttp =
-                new TestHttpClient(loop.vertx(), CONNECTIONS_PER_NODE, SHORT_TIMEOUT_MILLIS, options.access());
+        http = new TestHttpClient(
+                loop.vertx(), CONNECTIONS_PER_NODE, options.pace().longTimeoutMillis(), options.access());
+        shortTimeoutHttp = new TestHttpClient(
+                loop.vertx(), CONNECTIONS_PER_NODE, options.pace().shortTimeoutMillis(), options.access());
         NodeRotation nodes = new NodeRotation(target.nodes());
         load = new ChaosLoad(loop, http, shortTimeoutHttp, nodes, recorder, options, random.split());
         bank = load.createBank(random.split());
         backups = new BankBackups(
-                loop.vertx(), () -> clientOptions(nodes), options.files().resolve("bank.backup"), progress);
+                loop.vertx(),
+                () -> clientOptions(nodes),
+                options.files().resolve("bank.backup"),
+                options.pace(),
+                progress);
         inspector = new ClusterInspector(loop, http, target);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.system.chaos.ChaosFault;
 import io.trivet.system.chaos.ChaosFaultGenerator;
 import io.trivet.system.chaos.CheckedLoad;
+import io.trivet.system.chaos.LoadPace;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.support.ProgressLog;
@@ -23,9 +24,6 @@ public final class SiteRound implements AutoCloseable {
 
     public static final String PREFIX = "chaos/";
 
-    /** Leaves two cores enough time for both sites, and for the restarts of their nodes. */
-    private static final long PAUSE_MILLIS = 500;
-
     private final SiteUnderTest site;
     private final ProgressLog progress;
     private final CheckedLoad load;
@@ -40,7 +38,7 @@ public final class SiteRound implements AutoCloseable {
         this.site = site;
         this.progress = progress;
         CheckedLoad.Options options = new CheckedLoad.Options(
-                PREFIX + round + "/", PAUSE_MILLIS, site.access(), site::security, logs.resolve(site.name()));
+                PREFIX + round + "/", LoadPace.GENTLE, site.access(), site::security, logs.resolve(site.name()));
         load = new CheckedLoad(site.cluster(), options, progress, random.split());
         faults = load.faults(Optional.empty(), random.split());
         load.start();
