@@ -35,10 +35,11 @@ record ObjectUpdater(DesiredCluster cluster, ClusterObjects objects, List<String
                                 .map(found -> usersSecrets.contains(name) ? found : objects.requireOwn(found)))),
                 Instant.now());
         problems.addAll(secrets.problems());
-// Otherwise only the first backup would reveal this, hours later.
-cluster.text("/backup/secret")
-.filter(name -> objects.find(Secret.class, name).isEmpty())
-.ifPresent(name -> problems.add("Backups will fail, because the Secret " + name + " does not exist. Create it."));
+        // Otherwise only the first backup would reveal this, hours later.
+        cluster.text("/backup/secret")
+                .filter(name -> objects.find(Secret.class, name).isEmpty())
+                .ifPresent(name ->
+                        problems.add("Backups will fail, because the Secret " + name + " does not exist. Create it."));
         for (Secret secret : secrets.changed()) {
             objects.store(secret, read.get(secret.getMetadata().getName()));
             objects.report(

@@ -1,6 +1,5 @@
 package io.trivet.operator.manifest;
 
-import io.trivet.fixture.GeneratedFile;
 import static io.trivet.operator.manifest.TestResources.demo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,13 +14,12 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.trivet.controller.ControllerVerticle;
+import io.trivet.fixture.GeneratedFile;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.worker.WorkerVerticle;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +65,7 @@ final class ClusterManifestsTest {
                     }
                     expected.append(KUBERNETES.asYaml(object));
                 });
-GeneratedFile.assertUpToDate(TestResources.K8S.resolve("plain.yaml"), expected.toString());
+        GeneratedFile.assertUpToDate(TestResources.K8S.resolve("plain.yaml"), expected.toString());
     }
 
     /** If this fails, a new default in the definition or a new formula would restart the workers of every user. */
@@ -165,20 +163,21 @@ GeneratedFile.assertUpToDate(TestResources.K8S.resolve("plain.yaml"), expected.t
                 .forEach(variable -> taken.add(variable.replaceFirst("^TRIVET_", "")));
         taken.remove("LOG_FORMAT");
         Map.of("workers", WorkerVerticle.settings(), "controllers", ControllerVerticle.settings())
-                .forEach((role, groups) -> assertEquals(
-                        groups.stream()
-                                .flatMap(group -> group.settings().stream())
-                                .map(Setting::name)
-                                .filter(name -> !taken.contains(name))
-                                .sorted()
-                                .toList(),
-                        TestResources.SCHEMA
-                                .at("/properties/" + role + "/properties/settings/properties")
-                                .propertyStream()
-                                .map(Map.Entry::getKey)
-                                .sorted()
-                                .toList(),
-                        "Update deploy/helm/templates/_schemas.tpl. Then run the command in docs/internals/operator.md."));
+                .forEach(
+                        (role, groups) -> assertEquals(
+                                groups.stream()
+                                        .flatMap(group -> group.settings().stream())
+                                        .map(Setting::name)
+                                        .filter(name -> !taken.contains(name))
+                                        .sorted()
+                                        .toList(),
+                                TestResources.SCHEMA
+                                        .at("/properties/" + role + "/properties/settings/properties")
+                                        .propertyStream()
+                                        .map(Map.Entry::getKey)
+                                        .sorted()
+                                        .toList(),
+                                "Update deploy/helm/templates/_schemas.tpl. Then run the command in docs/internals/operator.md."));
     }
 
     @Test

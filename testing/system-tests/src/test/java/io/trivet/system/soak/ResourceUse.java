@@ -1,5 +1,6 @@
 package io.trivet.system.soak;
 
+import java.util.Comparator;
 import io.trivet.system.cluster.HostShell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,11 @@ public final class ResourceUse {
     /** Small counts, such as those of threads, also vary by this number. */
     private static final long SMALL_NOISE = 3;
 
-    private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(60));
+    /** Each histogram starts with a full collection, but only every fourth one removes all dead objects. */
+private static final int COLLECTIONS = 4;
+
+private static final int SEGMENT_MEBIBYTES = 16;
+private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(60));
     private static final String JCMD =
             Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
 
@@ -41,9 +46,11 @@ public final class ResourceUse {
         if (!pids.computeIfAbsent(name, first -> pid).equals(pid)) {
             throw new AssertionError(name + " was restarted, which hides its leaks.");
         }
-        // The histogram starts with a full collection, so it counts only live objects.
-        String histogram = SHELL.run(List.of(JCMD, pid, "GC.class_histogram"));
-        int number = add(name + " live heap, KiB", find("Total +\\d+ +(\\d+)", histogram) / 1_024);
+        String histogram = Stream.generate(() -> SHELL.run(List.of(JCMD, pid, "GC.class_histogram")))
+.limit(COLLECTIONS)
+.min(Comparator.comparing(ResourceUse::heapBytes))
+.orElseThrow();
+        int number = add(name + " live heap, KiB", heapBytes(histogram) / 1_024);
         Files.writeString(histograms.resolve(name + "-" + number + ".txt"), histogram);
         String status = Files.readString(Path.of("/proc", pid, "status"));
         add(name + " resident memory, MiB", find("VmRSS:\\s+(\\d+)", status) / 1_024);
@@ -53,10 +60,14 @@ public final class ResourceUse {
         }
     }
 
-    /** @param directory the directory of a PostgreSQL server in a local cluster */
+    private static long heapBytes(String histogram) {
+return find("Total +\\d+ +(\\d+)", histogram);
+}
+
+/** @param directory the directory of a PostgreSQL server in a local cluster */
     public void sampleDatabase(String name, Path directory) {
         add(name + " tables, MiB", mebibytes(directory.resolve("data/base")));
-        add(name + " write-ahead log, MiB", mebibytes(directory.resolve("data/pg_wal")));
+        add(name + " WAL segments", mebibytes(directory.resolve("data/pg_wal")) / SEGMENT_MEBIBYTES);
     }
 
     private static long mebibytes(Path directory) {
