@@ -163,21 +163,20 @@ final class ClusterManifestsTest {
                 .forEach(variable -> taken.add(variable.replaceFirst("^TRIVET_", "")));
         taken.remove("LOG_FORMAT");
         Map.of("workers", WorkerVerticle.settings(), "controllers", ControllerVerticle.settings())
-                .forEach(
-                        (role, groups) -> assertEquals(
-                                groups.stream()
-                                        .flatMap(group -> group.settings().stream())
-                                        .map(Setting::name)
-                                        .filter(name -> !taken.contains(name))
-                                        .sorted()
-                                        .toList(),
-                                TestResources.SCHEMA
-                                        .at("/properties/" + role + "/properties/settings/properties")
-                                        .propertyStream()
-                                        .map(Map.Entry::getKey)
-                                        .sorted()
-                                        .toList(),
-                                "Update deploy/helm/templates/_schemas.tpl. Then run the command in docs/internals/operator.md."));
+                .forEach((role, groups) -> assertEquals(
+                        groups.stream()
+                                .flatMap(group -> group.settings().stream())
+                                .map(Setting::name)
+                                .filter(name -> !taken.contains(name))
+                                .sorted()
+                                .toList(),
+                        TestResources.SCHEMA
+                                .at("/properties/" + role + "/properties/settings/properties")
+                                .propertyStream()
+                                .map(Map.Entry::getKey)
+                                .sorted()
+                                .toList(),
+                        "Update deploy/helm/templates/_schemas.tpl. See docs/internals/operator.md."));
     }
 
     @Test

@@ -11,6 +11,6 @@ public record LoadPace(
         int clientsPerNode, long pauseMillis, long backupPauseMillis, int longTimeoutMillis, int shortTimeoutMillis) {
     static final LoadPace FULL = new LoadPace(10, 0, 1_000, 2_000, 600);
 
-    /** Lets two cores serve two sites. Each timeout costs a new TLS handshake, so short timeouts would feed themselves. */
+    /** Lets two cores serve two sites. Short timeouts would overload them, because each costs a TLS handshake. */
     public static final LoadPace GENTLE = new LoadPace(3, 200, 5_000, 6_000, 3_000);
 }

@@ -1,12 +1,12 @@
 package io.trivet.system.soak;
 
-import java.util.Comparator;
 import io.trivet.system.cluster.HostShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +24,10 @@ public final class ResourceUse {
     private static final long SMALL_NOISE = 3;
 
     /** Each histogram starts with a full collection, but only every fourth one removes all dead objects. */
-private static final int COLLECTIONS = 4;
+    private static final int COLLECTIONS = 4;
 
-private static final int SEGMENT_MEBIBYTES = 16;
-private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(60));
+    private static final int SEGMENT_MEBIBYTES = 16;
+    private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(60));
     private static final String JCMD =
             Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
 
@@ -47,9 +47,9 @@ private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSecond
             throw new AssertionError(name + " was restarted, which hides its leaks.");
         }
         String histogram = Stream.generate(() -> SHELL.run(List.of(JCMD, pid, "GC.class_histogram")))
-.limit(COLLECTIONS)
-.min(Comparator.comparing(ResourceUse::heapBytes))
-.orElseThrow();
+                .limit(COLLECTIONS)
+                .min(Comparator.comparing(ResourceUse::heapBytes))
+                .orElseThrow();
         int number = add(name + " live heap, KiB", heapBytes(histogram) / 1_024);
         Files.writeString(histograms.resolve(name + "-" + number + ".txt"), histogram);
         String status = Files.readString(Path.of("/proc", pid, "status"));
@@ -61,10 +61,10 @@ private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSecond
     }
 
     private static long heapBytes(String histogram) {
-return find("Total +\\d+ +(\\d+)", histogram);
-}
+        return find("Total +\\d+ +(\\d+)", histogram);
+    }
 
-/** @param directory the directory of a PostgreSQL server in a local cluster */
+    /** @param directory the directory of a PostgreSQL server in a local cluster */
     public void sampleDatabase(String name, Path directory) {
         add(name + " tables, MiB", mebibytes(directory.resolve("data/base")));
         add(name + " WAL segments", mebibytes(directory.resolve("data/pg_wal")) / SEGMENT_MEBIBYTES);
