@@ -64,7 +64,7 @@ export async function* watch(prefix) {
   }
 }
 
-/** Waits for the lock, renews it in the background, and releases it when the work has ended. Sets `lost` if a renewal fails. */
+/** Waits for the lock, renews it in the background, and releases it when the work has ended. Call `isHeld()` during your work. */
 export async function withLock(name, seconds, work) {
   const path = `/v1/locks/${encodeURIComponent(name)}`;
   const leaseId = randomUUID();
@@ -73,11 +73,16 @@ export async function withLock(name, seconds, work) {
     answer = await call("POST", `${path}?lease=${seconds}s&wait=5s`, { key: leaseId, wait: 5 });
   } while (answer.status === 409 && answer.text.includes("lock-timeout"));
   if (answer.status !== 200) throw new Error(answer.text);
-  const lease = { ...JSON.parse(answer.text), lost: false };
-  const renew = () => call("PUT", `${path}?lease_id=${leaseId}`).then(({ status }) => status === 200, () => false);
-  const renewals = setInterval(async () => { if (!(await renew())) lease.lost = true; }, seconds * 250);
+  let heldUntil = 0;
+  async function renew() {
+    const sentAt = performance.now();
+    const { status } = await call("PUT", `${path}?lease_id=${leaseId}`);
+    heldUntil = status === 200 ? sentAt + seconds * 800 : 0;
+  }
+  const renewals = setInterval(() => renew().catch(console.error), seconds * 250);
   try {
-    return await work(lease);
+    await renew(); // Only a renewal tells when the lease began.
+    return await work({ ...JSON.parse(answer.text), isHeld: () => performance.now() < heldUntil });
   } finally {
     clearInterval(renewals);
     await call("DELETE", `${path}?lease_id=${leaseId}`);

@@ -1,5 +1,5 @@
 """Calls Trivet with only Python's standard library. Run it with: python3 trivet.py"""
-import contextlib, http.client, itertools, json, os, secrets, ssl, threading, time
+import contextlib, http.client, itertools, json, os, secrets, threading, time
 import urllib.error, urllib.parse, urllib.request, uuid
 
 URLS = os.environ.get("TRIVET_URL", "http://localhost:8000").split(",")
@@ -18,22 +18,21 @@ def call(method, path, body=None, key=None, headers={}, wait=0):
     while time.monotonic() < deadline:
         url = URLS[0]
         try:
-            request = urllib.request.Request(url + path, body, headers, method=method)
-            with urllib.request.urlopen(request, timeout=wait + 2) as response:
-                return response.status, response.read(), response.headers
-        except urllib.error.HTTPError as error:
-            failure = error.read()
-            if b"idempotency-key-too-old" in failure:
+            try:
+                response = urllib.request.urlopen(urllib.request.Request(url + path, body, headers, method=method), timeout=wait + 2)
+            except urllib.error.HTTPError as error:
+                response = error
+            with response:
+                answer = response.read()
+            if response.code == 400 and b"idempotency-key-too-old" in answer:
                 break  # An earlier attempt may have been applied.
-            if error.code < 500:
-                return error.code, failure, error.headers
+            if response.code < 500:
+                return response.code, answer, response.headers
         except (OSError, http.client.HTTPException) as error:
-            if isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError):
-                raise
-            failure = error  # The node is down or paused.
+            answer = error  # The node is down or paused, or its certificate is not trusted.
         URLS[:] = sorted(URLS, key=url.__eq__)  # Later calls try this node last.
         time.sleep(0.1)
-    raise RuntimeError(f"The outcome of {method} {path} is unknown: {failure}")
+    raise RuntimeError(f"The outcome of {method} {path} is unknown: {answer}")
 
 
 def watch(prefix):
@@ -59,25 +58,30 @@ def watch(prefix):
 
 @contextlib.contextmanager
 def lock(name, seconds=15):
-    """Waits for the lock, renews it in the background, and releases it at the end. Sets the event "lost" if a renewal fails."""
+    """Waits for the lock, renews it in the background, and releases it at the end. Call is_held() during your work."""
     path, lease_id = "/v1/locks/" + urllib.parse.quote(name, safe=""), uuid.uuid4()
     status, body = 409, b"lock-timeout"
     while status == 409 and b"lock-timeout" in body:  # The same id keeps our place in the queue.
         status, body, _ = call("POST", f"{path}?lease={seconds}s&wait=5s", key=lease_id, wait=5)
     if status != 200:
         raise RuntimeError(body)
-    released, lost = threading.Event(), threading.Event()
+    released, held_until = threading.Event(), 0
 
     def renew():
-        try:
-            while not released.wait(seconds / 4) and call("PUT", f"{path}?lease_id={lease_id}")[0] == 200:
-                pass
-        finally:
-            lost.set()
+        nonlocal held_until
+        sent_at = time.monotonic()
+        renewed = call("PUT", f"{path}?lease_id={lease_id}")[0] == 200
+        held_until = sent_at + seconds * 0.8 if renewed else 0
+        return renewed
 
-    threading.Thread(target=renew, daemon=True).start()
+    def keep_renewing():
+        while not released.wait(seconds / 4) and renew():
+            pass
+
     try:
-        yield {**json.loads(body), "lost": lost}
+        renew()  # Only a renewal tells when the lease began.
+        threading.Thread(target=keep_renewing, daemon=True).start()
+        yield {**json.loads(body), "is_held": lambda: time.monotonic() < held_until}
     finally:
         released.set()
         call("DELETE", f"{path}?lease_id={lease_id}")
