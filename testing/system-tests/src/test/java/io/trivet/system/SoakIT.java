@@ -39,6 +39,7 @@ class SoakIT {
     private static final int MAX_CALM_MILLIS = 15_000;
     private static final int MAX_CUT_MILLIS = 30_000;
     private static final int CUT_ONE_IN = 10;
+    private static final String UP = "up|catching-up";
 
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
@@ -56,9 +57,13 @@ class SoakIT {
     private Path exchange;
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
         progress.log("Stopping both sites after %d faults.", faults);
-        Stream.of(eu, us).filter(Objects::nonNull).forEach(SiteUnderTest::close);
+        for (SiteUnderTest site : Stream.of(eu, us).filter(Objects::nonNull).toList()) {
+            try (site) {
+                site.cluster().saveDiagnostics(LOGS.resolve(site.name()));
+            }
+        }
         loop.close();
     }
 
@@ -87,15 +92,16 @@ class SoakIT {
             site.start(loop.vertx());
             progress.log("%s runs in %s.", site.name(), site.cluster().location());
         }
-        link(eu.urls(), us.urls());
+        link(eu.urls(), us.urls(), UP);
         for (SiteUnderTest site : List.of(eu, us)) {
-            site.awaitLink("up");
+
             views.put(site, site.client().view("").await());
         }
     }
 
-    private void link(List<String> euUrls, List<String> usUrls) {
+    private void link(List<String> euUrls, List<String> usUrls, String expectedState) {
         List.of(eu, us).forEach(site -> site.applyPlan(euUrls, usUrls, "eu"));
+        List.of(eu, us).forEach(site -> site.awaitLink(expectedState));
     }
 
     private void runRound(int number, Instant end) throws IOException {
@@ -127,9 +133,9 @@ class SoakIT {
         } else {
             progress.log("The links are cut.");
             List<String> nowhere = List.of("https://127.0.0.1:1");
-            link(nowhere, nowhere);
+            link(nowhere, nowhere, "down");
             TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
-            link(eu.urls(), us.urls());
+            link(eu.urls(), us.urls(), UP);
         }
     }
 

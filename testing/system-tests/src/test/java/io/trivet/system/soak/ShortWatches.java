@@ -10,16 +10,20 @@ import io.trivet.system.support.TimedWait;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Opens one watch after another, and checks that each reports a write. Every write creates a key that expires. */
 final class ShortWatches {
     private static final String PREFIX = "watched/";
     private static final Duration TTL = Duration.ofSeconds(5);
 
+    private static final double MAX_SKIPPED_SHARE = 0.1;
+
     /** Outlasts the longest fault. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final TrivetClient client;
+    private final AtomicLong skipped = new AtomicLong();
     private final RepeatedCalls calls;
 
     ShortWatches(TrivetClient client) {
@@ -33,8 +37,11 @@ final class ShortWatches {
         KeyWatch watch = client.watch(key).await();
         try {
             watch.exceptionHandler(reported::completeExceptionally).handler(event -> {
-                // After a reset, a watch need not report a key that has expired meanwhile.
+                // During a fault, a watch may skip to the expiry, or ask for a new list.
                 if (event.isChange() || event.type() == KeyEvent.Type.RESET) {
+                    if (!reported.isDone() && event.type() != KeyEvent.Type.PUT) {
+                        skipped.incrementAndGet();
+                    }
                     reported.complete(null);
                 }
             });
@@ -48,10 +55,11 @@ final class ShortWatches {
     /** Stops watching, waits until all keys have expired, and returns a summary. */
     String stopAndVerify() {
         long watches = calls.stop();
-        assertTrue(watches > 0, "No watch has succeeded.");
+        String summary = "%,d watches, %d without the put".formatted(watches, skipped.get());
+        assertTrue(skipped.get() < watches * MAX_SKIPPED_SHARE, summary);
         long left = TimedWait.poll(
                 TIMEOUT, Duration.ofSeconds(1), () -> client.count(PREFIX).await(), keys -> keys == 0);
         assertTrue(left == 0, left + " keys have not expired.");
-        return "%,d watches".formatted(watches);
+        return summary;
     }
 }
