@@ -34,14 +34,15 @@ export async function call(method, path, { body, key, headers, wait = 0 } = {}) 
   throw new Error(`The outcome of ${method} ${path} is unknown: ${failure}`);
 }
 
-/** Yields each event's name and data, and resumes at another node. List the keys again after "reset". */
+/** Yields each event's name and data, and resumes at another node for up to 20 s. List the keys again after "reset". */
 export async function* watch(prefix) {
   const headers = { ...AUTH };
   const query = new URLSearchParams({ prefix, values: true, heartbeat: "1s" });
+  let heardAt = Date.now();
   for (let attempt = 0; ; attempt++) {
     const abort = new AbortController();
     const silence = setTimeout(() => abort.abort(), 5000);
-    let response, event, rest = "";
+    let response, event, failure, rest = "";
     try {
       response = await fetch(`${URLS[attempt % URLS.length]}/v1/watch?${query}`, { headers, signal: abort.signal });
       for await (const text of response.body.pipeThrough(new TextDecoderStream())) {
@@ -53,13 +54,15 @@ export async function* watch(prefix) {
           else if (line.startsWith("data: ")) yield [event, JSON.parse(line.slice(6))];
           else if (line.startsWith("id: ")) headers["Last-Event-ID"] = line.slice(4);
         }
+        if (response.ok) heardAt = Date.now();
       }
-    } catch {
-      // The node is down or paused.
+    } catch (error) {
+      failure = error.cause ?? error; // The node is down or paused, or its certificate is not trusted.
     } finally {
       clearTimeout(silence);
     }
     if (response?.status >= 400 && response.status < 500) throw new Error(rest);
+    if (Date.now() > heardAt + 20_000) throw new Error(`No node serves the watch: ${failure ?? rest}`);
     await sleep(500);
   }
 }

@@ -36,8 +36,8 @@ def call(method, path, body=None, key=None, headers={}, wait=0):
 
 
 def watch(prefix):
-    """Yields each event's name and data, and resumes at another node. List the keys again after "reset"."""
-    headers = dict(AUTH)
+    """Yields each event's name and data, and resumes at another node for up to 20 s. List the keys again after "reset"."""
+    headers, heard_at = dict(AUTH), time.monotonic()
     for url in itertools.cycle(URLS):
         query = urllib.parse.urlencode({"prefix": prefix, "values": "true", "heartbeat": "1s"})
         try:
@@ -50,8 +50,9 @@ def watch(prefix):
                         yield event, json.loads(value)
                     elif field == "id" and value.endswith("\n"):
                         headers["Last-Event-ID"] = value.strip()
+                    heard_at = time.monotonic()
         except (OSError, http.client.HTTPException) as error:
-            if getattr(error, "code", 500) < 500:
+            if getattr(error, "code", 500) < 500 or time.monotonic() > heard_at + 20:
                 raise
         time.sleep(0.5)
 
