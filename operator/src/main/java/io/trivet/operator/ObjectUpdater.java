@@ -24,7 +24,7 @@ record ObjectUpdater(DesiredCluster cluster, ClusterObjects objects, List<String
         Map<String, Optional<Secret>> read = new HashMap<>();
         objects.list(Secret.class)
                 .forEach(secret -> read.put(secret.getMetadata().getName(), Optional.of(secret)));
-        Set<String> usersSecrets = Stream.of("/certificateSecret", "/http/usersSecret")
+        Set<String> usersSecrets = Stream.of("/certificateSecret", "/http/usersSecret", "/backup/secret")
                 .flatMap(field -> cluster.text(field).stream())
                 .collect(Collectors.toSet());
         ClusterSecrets secrets = new ClusterSecrets(
@@ -35,11 +35,6 @@ record ObjectUpdater(DesiredCluster cluster, ClusterObjects objects, List<String
                                 .map(found -> usersSecrets.contains(name) ? found : objects.requireOwn(found)))),
                 Instant.now());
         problems.addAll(secrets.problems());
-        // Otherwise only the first backup would reveal this, hours later.
-        cluster.text("/backup/secret")
-                .filter(name -> objects.find(Secret.class, name).isEmpty())
-                .ifPresent(name ->
-                        problems.add("Backups will fail, because the Secret " + name + " does not exist. Create it."));
         for (Secret secret : secrets.changed()) {
             objects.store(secret, read.get(secret.getMetadata().getName()));
             objects.report(

@@ -54,6 +54,11 @@ public final class ClusterSecrets {
                 login("monitoring", UserRole.VIEWER, authority),
                 login("backup", UserRole.BACKUP, authority));
         put("logins", Map.of(USERS_FILE, UsersJson.format(withFurtherUsers(users))));
+        // Otherwise only the first backup would reveal this, hours later.
+        cluster.text("/backup/secret")
+                .filter(name -> stored.apply(name).isEmpty())
+                .ifPresent(name -> problems.add(
+                        "Backups will fail, because the Secret " + name + " is missing or empty. Create it."));
     }
 
     /** The Secrets to create or replace. Each depends only on earlier ones, so the caller may stop at any point. */

@@ -55,6 +55,17 @@ final class ClusterSecretsTest {
     }
 
     @Test
+    void aMissingBackupSecretIsReported() {
+        String spec = "{image: a, backup: {to: 's3://bucket/trivet/', secret: keys}}";
+        update(spec, 0);
+        assertTrue(problems.get(0).contains("Secret keys is missing"), problems.toString());
+
+        stored.put("keys", Map.of("AWS_ACCESS_KEY_ID", "id"));
+        update(spec, 0);
+        assertEquals(List.of(), problems);
+    }
+
+    @Test
     void deletingASecretReplacesOnlyItsToken() {
         Map<String, String> old = stored.remove("demo-client");
         assertEquals(List.of("demo-client", "demo-logins"), update(SIMPLE, 0));
