@@ -269,8 +269,10 @@ class TransactionEndpointTest {
 
     @Test
     void aTransactionThatReachesNoWorkerIsNotDone() {
+        long notDoneBefore = count("not_done");
         SERVER.workers.behavior = Behavior.UNREACHABLE;
         SERVER.call("POST", "/v1/txn?timeout=100ms", body("", COUNT)).problem(503, "unavailable");
+        assertEquals(notDoneBefore + 1, count("not_done"));
         SERVER.workers.behavior = Behavior.SILENT;
         SERVER.call("POST", "/v1/txn?timeout=100ms", body("", GET_A)).problem(503, "unavailable");
     }
