@@ -85,21 +85,14 @@ class SecureClientIT {
         for (IssuedCertificate wrong : List.of(
                 authority.issue(elsewhere, Duration.ofDays(1)),
                 CertificateAuthority.create().server("w1").alsoTrusting(authority.certificate()))) {
-            TrivetClient client = clientOf(serve(wrong, new JsonObject()));
-            WriteOptions brief = new WriteOptions().setTimeout(Duration.ofMillis(400));
-            awaitInCluster(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
-                    .getMessage()
-                    .contains("TLS failed"));
+            awaitFailure(clientOf(serve(wrong, new JsonObject())), "TLS failed");
         }
     }
 
     @Test
     void namesTheOptionForAnUnknownAuthority() {
         TrivetClient client = TrivetClient.create(vertx, serve(authority.server("w1"), new JsonObject()));
-        WriteOptions brief = new WriteOptions().setTimeout(Duration.ofMillis(400));
-        awaitInCluster(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
-                .getMessage()
-                .contains("check 'caPath'"));
+        awaitFailure(client, "check 'caPath'");
     }
 
     @Test
@@ -112,6 +105,13 @@ class SecureClientIT {
         String message =
                 assertThrows(NotDoneException.class, client.get("a")::await).getMessage();
         assertTrue(message.contains("Use https://"), message);
+    }
+
+    private static void awaitFailure(TrivetClient client, String text) {
+        WriteOptions brief = new WriteOptions().setTimeout(Duration.ofMillis(400));
+        awaitInCluster(() -> assertThrows(NotDoneException.class, client.put("a", "1", brief)::await)
+                .getMessage()
+                .contains(text));
     }
 
     private String file(String name) {

@@ -121,7 +121,7 @@ final class ClusterFixture implements AutoCloseable {
     void awaitEqualReplicas() {
         long startNanos = System.nanoTime();
         inspector.awaitSettled();
-        databases.awaitEqualDigests(inspector.partitions());
+        databases.awaitEqualDigests(inspector.partitions(), true);
         log("All replicas are in place and their digests match after %.1f s.", ProgressLog.secondsSince(startNanos));
     }
 

@@ -95,21 +95,14 @@ class LinkedSitesIT {
     }
 
     private void link() {
-        // Whether a link counts as up depends on the speed of the machine.
-        apply(eu.urls(), us.urls(), "up|catching-up");
+        eu.linkWith(us, home);
         us.catchUpWith(eu);
         eu.catchUpWith(us);
         progress.log("The sites are linked, with the home %s.", home);
     }
 
-    private void apply(List<String> euUrls, List<String> usUrls, String expectedState) {
-        List.of(eu, us).forEach(site -> site.applyPlan(euUrls, usUrls, home));
-        List.of(eu, us).forEach(site -> site.awaitLink(expectedState));
-    }
-
     private void cutTheLink() {
-        List<String> nowhere = List.of("https://127.0.0.1:1");
-        apply(nowhere, nowhere, "down");
+        eu.cutLinkWith(us, home);
         assertTrue(us.client().admin().diagnosis().await().encode().contains("The link from the site eu is down"));
         CausalSession session = new CausalSession();
         String euTag = eu.client()

@@ -39,7 +39,7 @@ class SoakIT {
     private static final int MAX_CALM_MILLIS = 15_000;
     private static final int MAX_CUT_MILLIS = 30_000;
     private static final int CUT_ONE_IN = 10;
-    private static final String UP = "up|catching-up";
+    private static final String HOME = "eu";
 
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
@@ -92,16 +92,10 @@ class SoakIT {
             site.start(loop.vertx());
             progress.log("%s runs in %s.", site.name(), site.cluster().location());
         }
-        link(eu.urls(), us.urls(), UP);
+        eu.linkWith(us, HOME);
         for (SiteUnderTest site : List.of(eu, us)) {
-
             views.put(site, site.client().view("").await());
         }
-    }
-
-    private void link(List<String> euUrls, List<String> usUrls, String expectedState) {
-        List.of(eu, us).forEach(site -> site.applyPlan(euUrls, usUrls, "eu"));
-        List.of(eu, us).forEach(site -> site.awaitLink(expectedState));
     }
 
     private void runRound(int number, Instant end) throws IOException {
@@ -119,8 +113,8 @@ class SoakIT {
                 verify(rounds);
             } catch (AssertionError | RuntimeException e) {
                 progress.log("FAILED with seed %d: %s", seed, e.getMessage());
-                first.saveDiagnostics();
-                second.saveDiagnostics();
+                first.saveHistory();
+                second.saveHistory();
                 throw e;
             }
         }
@@ -132,10 +126,9 @@ class SoakIT {
             rounds.get(random.nextInt(rounds.size())).causeFault();
         } else {
             progress.log("The links are cut.");
-            List<String> nowhere = List.of("https://127.0.0.1:1");
-            link(nowhere, nowhere, "down");
+            eu.cutLinkWith(us, HOME);
             TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
-            link(eu.urls(), us.urls(), UP);
+            eu.linkWith(us, HOME);
         }
     }
 
@@ -176,11 +169,10 @@ class SoakIT {
     }
 
     private static void sample(SiteUnderTest site, ResourceUse use) throws IOException {
-        Path data = site.cluster().data();
         for (String node : SiteRound.SURVIVORS) {
-            use.sampleNode(site.name() + "-" + node, data.resolve(node));
+            use.sampleNode(site.name() + "-" + node, site.cluster().pidOf(node));
         }
         String database = ClusterUnderTest.databaseOf("w1");
-        use.sampleDatabase(site.name() + "-" + database, data.resolve(database));
+        use.sampleDatabase(site.name() + "-" + database, site.cluster().data().resolve(database));
     }
 }

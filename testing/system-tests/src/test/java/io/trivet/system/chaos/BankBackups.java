@@ -10,7 +10,7 @@ import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.system.check.BankLedger;
 import io.trivet.system.support.ProgressLog;
-import io.trivet.system.support.TimedWait;
+import io.trivet.system.support.RepeatedCalls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,15 +19,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Takes one backup after another, as {@code trivet backup} does, and checks the sum of the accounts in each file. */
 final class BankBackups implements ProgressListener, AutoCloseable {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
     private final Vertx vertx;
     private final Supplier<TrivetClientOptions> clientOptions;
     private final ProgressLog progress;
@@ -35,8 +32,7 @@ final class BankBackups implements ProgressListener, AutoCloseable {
     private final Duration pause;
     private final BackupLocation location;
     private final AtomicInteger checked = new AtomicInteger();
-    private CompletableFuture<Void> task = CompletableFuture.completedFuture(null);
-    private volatile boolean running = true;
+    private RepeatedCalls calls;
 
     /** @param file each backup replaces the previous one, so a wrong backup remains for inspection */
     BankBackups(
@@ -51,20 +47,13 @@ final class BankBackups implements ProgressListener, AutoCloseable {
 
     void start() throws IOException {
         Files.createDirectories(file.getParent());
-        task = CompletableFuture.runAsync(this::run, work -> {
-            Thread thread = new Thread(work, "bank-backups");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        calls = new RepeatedCalls("bank-backups", pause, this::saveAndCheck);
     }
 
-    private void run() {
-        while (running) {
-            if (save()) {
-                BankLedger.checkSum("The backup " + file.toAbsolutePath(), balances());
-                checked.incrementAndGet();
-            }
-            TimedWait.sleep(pause);
+    private void saveAndCheck() {
+        if (save()) {
+            BankLedger.checkSum("The backup " + file.toAbsolutePath(), balances());
+            checked.incrementAndGet();
         }
     }
 
@@ -94,9 +83,7 @@ final class BankBackups implements ProgressListener, AutoCloseable {
 
     /** Fails if a backup was wrong. */
     void check() {
-        if (task.isDone()) {
-            TimedWait.join(TIMEOUT, task);
-        }
+        calls.check();
     }
 
     int checked() {
@@ -105,8 +92,7 @@ final class BankBackups implements ProgressListener, AutoCloseable {
 
     /** Waits for the current backup and its check. */
     void stop() {
-        running = false;
-        TimedWait.join(TIMEOUT, task);
+        calls.stop();
     }
 
     @Override
@@ -121,6 +107,6 @@ final class BankBackups implements ProgressListener, AutoCloseable {
 
     @Override
     public void close() {
-        running = false;
+        Optional.ofNullable(calls).ifPresent(RepeatedCalls::close);
     }
 }

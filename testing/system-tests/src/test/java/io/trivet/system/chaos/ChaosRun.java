@@ -19,6 +19,7 @@ public final class ChaosRun implements AutoCloseable {
     private final ProgressLog progress = new ProgressLog();
     private final ClusterUnderTest target;
     private final long seed;
+    private final Path logs;
     private final CheckedLoad load;
     private final ChaosScheduler scheduler;
 
@@ -29,6 +30,7 @@ public final class ChaosRun implements AutoCloseable {
     public ChaosRun(ClusterUnderTest target, Optional<LocalTestCluster> resizable, long seed, Path logs) {
         this.target = target;
         this.seed = seed;
+        this.logs = logs;
         SplittableRandom random = new SplittableRandom(seed);
         CheckedLoad.Options options =
                 new CheckedLoad.Options("chaos/", LoadPace.FULL, HttpAccess.PLAIN, TrivetClientOptions::new, logs);
@@ -49,12 +51,13 @@ public final class ChaosRun implements AutoCloseable {
             progress.log("Faults: %s.", new TreeMap<>(scheduler.counts()));
             boolean enough = load.hasCheckedEnough(time);
             load.stop();
-            String history = load.verify();
+            String history = load.verify(true);
             assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
             progress.log("PASSED with seed %d: %s.", seed, history);
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());
-            load.saveDiagnostics();
+            target.saveDiagnostics(logs);
+            load.saveHistory();
             throw e;
         }
     }

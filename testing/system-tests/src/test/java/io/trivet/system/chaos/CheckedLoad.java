@@ -129,22 +129,25 @@ public final class CheckedLoad implements AutoCloseable {
         bank.stop();
     }
 
-    /** Compares the databases, so all other clients must have stopped too. Returns a summary of the history. */
-    public String verify() {
+    /**
+     * Compares the databases, so all other clients must have stopped too. Returns a summary of the history.
+     *
+     * @param withTombstones see {@link DatabaseChecker#awaitEqualDigests}
+     */
+    public String verify(boolean withTombstones) {
         load.writeAll();
         Map<String, String> values = load.readAll();
         Map<String, String> balances = bank.verify();
         inspector.awaitSettled();
         DatabaseChecker databases = new DatabaseChecker(loop.vertx(), target);
-        databases.awaitEqualDigests(inspector.partitions());
+        databases.awaitEqualDigests(inspector.partitions(), withTombstones);
         databases.awaitThreeReplicas(options.prefix(), values);
         databases.awaitThreeReplicas(BankLedger.ACCOUNT_PREFIX, balances);
         progress.log("%,d keys exist, each on exactly three workers. All replica digests match.", values.size());
         return recorder.assertLinearizable(CHECK_TIMEOUT);
     }
 
-    public void saveDiagnostics() throws IOException {
-        target.saveDiagnostics(options.files());
+    public void saveHistory() throws IOException {
         recorder.save(options.files().resolve("history"));
         progress.log("The logs and the call history are in %s.", options.files().toAbsolutePath());
     }

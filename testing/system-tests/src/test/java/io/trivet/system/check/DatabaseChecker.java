@@ -31,7 +31,7 @@ public final class DatabaseChecker {
     private static final String DIGESTS = """
             select r.partition, count(*) as live, bit_xor(r.digest) as digest
             from rows r left join partitions p using (partition)
-            where r.partition >= 0 and r.fill = coalesce(p.fill, 0)
+            where r.partition >= 0 and r.fill = coalesce(p.fill, 0) and ($1 or r.value is not null)
             group by r.partition
             """;
 
@@ -80,13 +80,15 @@ public final class DatabaseChecker {
      * Waits until each partition's voters have the same row count and digest, and no other worker has rows of it.
      *
      * @param partitions the list from /v1/partitions
+     * @param withTombstones false if purges ran during faults. A replica that misses a purge keeps the tombstone until
+     *     a scrub finds it.
      */
-    public void awaitEqualDigests(JsonArray partitions) {
+    public void awaitEqualDigests(JsonArray partitions, boolean withTombstones) {
         TimedWait.until("waiting for equal digests", TIMEOUT, () -> {
             Map<Integer, Map<String, String>> found = new HashMap<>();
             queryAll(
                     DIGESTS,
-                    Tuple.tuple(),
+                    Tuple.of(withTombstones),
                     (worker, row) -> found.computeIfAbsent(row.getInteger("partition"), partition -> new TreeMap<>())
                             .put(
                                     worker,

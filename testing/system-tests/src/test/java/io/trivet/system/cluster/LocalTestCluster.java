@@ -211,6 +211,10 @@ public final class LocalTestCluster implements ClusterUnderTest {
         ProcessFaults.process(data.resolve(name)).ifPresent(process -> process.kill(KILL_TIMEOUT));
     }
 
+    public long pidOf(String name) {
+        return ProcessFaults.process(data.resolve(name)).orElseThrow().pid();
+    }
+
     @Override
     public void pause(List<String> names) {
         names.forEach(name -> ProcessFaults.process(data.resolve(name)).ifPresent(ProcessControl::pause));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** A secured local cluster that plays one site. The sites exchange their tokens and authorities in one directory. */
 public final class SiteUnderTest implements AutoCloseable {
@@ -63,12 +64,25 @@ public final class SiteUnderTest implements AutoCloseable {
         return HttpAccess.of(Optional.of(Path.of(authority())), Optional.of(token));
     }
 
-    /** Applies a plan that shares {@code shared/} without a home, and {@code home/} with one. */
-    public void applyPlan(List<String> euUrls, List<String> usUrls, String home) {
+    /** Lets both sites share {@code shared/} without a home, and {@code home/} with one. */
+    public void linkWith(SiteUnderTest other, String home) {
+        // Whether a link counts as up depends on the speed of the machine.
+        applyPlan(other, SiteUnderTest::urls, home, "up|catching-up");
+    }
+
+    /** Keeps the plan, but gives both sites an address at which nobody answers. */
+    public void cutLinkWith(SiteUnderTest other, String home) {
+        applyPlan(other, site -> List.of("https://127.0.0.1:1"), home, "down");
+    }
+
+    private void applyPlan(SiteUnderTest other, Function<SiteUnderTest, List<String>> urls, String home, String state) {
         JsonObject plan = JsonObject.of(
-                "sites", JsonObject.of("eu", euUrls, "us", usUrls),
+                "sites", JsonObject.of(name, urls.apply(this), other.name, urls.apply(other)),
                 "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
-        client.admin().applySitePlan(plan, name, false).await();
+        List<SiteUnderTest> both = List.of(this, other);
+        both.forEach(site ->
+                site.client.admin().applySitePlan(plan, site.name, false).await());
+        both.forEach(site -> site.awaitLink(state));
     }
 
     /** Waits until this site has everything that the other one has now. A session's token covers all of that. */

@@ -1,21 +1,17 @@
 package io.trivet.system.sites;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.KeyVersions;
-import io.trivet.api.NotDoneException;
-import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.TrivetClient;
-import io.trivet.system.support.TimedWait;
-import io.vertx.core.Future;
+import io.trivet.system.support.RepeatedCalls;
+import io.trivet.system.support.WriteOutcomes;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** Writes shared keys at one site until it is stopped, and remembers what every site must have in the end. */
 public final class SiteWriter {
@@ -29,38 +25,35 @@ public final class SiteWriter {
     private final TrivetClient client;
     private final String name;
     private final Map<String, Boolean> mustExist = new TreeMap<>();
-    private final Outcomes merges = new Outcomes();
-    private final Outcomes increments = new Outcomes();
-    private final Outcomes others = new Outcomes();
-    private final CompletableFuture<Void> end;
-    private volatile boolean running = true;
+    private final WriteOutcomes merges = new WriteOutcomes();
+    private final WriteOutcomes increments = new WriteOutcomes();
+    private final WriteOutcomes others = new WriteOutcomes();
+    private final RepeatedCalls calls;
+    private int written;
 
     public SiteWriter(SiteUnderTest site) {
         this.client = site.client();
         this.name = site.name();
-        this.end = CompletableFuture.runAsync(this::write, task -> new Thread(task, "writer-" + name).start());
+        this.calls = new RepeatedCalls("writer-" + name, PAUSE, () -> write(written++));
     }
 
-    private void write() {
-        for (int i = 0; running; i++) {
-            if (others.count(client.put(key(i), "value " + i))) {
-                mustExist.put(key(i), true);
-            }
-            // The other site has had these keys for a while, and so has the backup.
-            if (i % 3 == 0 && mustExist.remove(key(i / 3)) != null && others.count(client.delete(key(i / 3)))) {
-                mustExist.put(key(i / 3), false);
-            }
-            increments.count(client.increment(COUNTER, 1));
-            merges.count(client.versions(CONTESTED).compose(found -> {
-                JsonObject counts = merge(found.orElseThrow());
-                counts.put(name, counts.getLong(name, 0L) + 1);
-                return client.put(
-                        CONTESTED,
-                        counts.encode(),
-                        new WriteOptions().setIfMatch(found.get().etag()));
-            }));
-            TimedWait.sleep(PAUSE);
+    private void write(int i) {
+        if (others.count(client.put(key(i), "value " + i))) {
+            mustExist.put(key(i), true);
         }
+        // The other site has had these keys for a while, and so has the backup.
+        if (i % 3 == 0 && mustExist.remove(key(i / 3)) != null && others.count(client.delete(key(i / 3)))) {
+            mustExist.put(key(i / 3), false);
+        }
+        increments.count(client.increment(COUNTER, 1));
+        merges.count(client.versions(CONTESTED).compose(found -> {
+            JsonObject counts = merge(found.orElseThrow());
+            counts.put(name, counts.getLong(name, 0L) + 1);
+            return client.put(
+                    CONTESTED,
+                    counts.encode(),
+                    new WriteOptions().setIfMatch(found.get().etag()));
+        }));
     }
 
     /** Call this for each site before its writer starts. */
@@ -84,20 +77,18 @@ public final class SiteWriter {
     }
 
     public void stop() {
-        running = false;
-        TimedWait.join(Duration.ofMinutes(3), end);
+        calls.stop();
     }
 
     /** The writers must be stopped, and the site must have caught up. */
     public static void assertNothingLost(SiteUnderTest site, List<SiteWriter> writers) {
         Map<String, String> values = site.values("");
         JsonObject counts = merge(site.client().versions(CONTESTED).await().orElseThrow());
-        Outcomes increments = new Outcomes();
+        WriteOutcomes increments = new WriteOutcomes();
         for (SiteWriter writer : writers) {
             writer.mustExist.forEach((key, exists) -> assertEquals(exists, values.containsKey(key), key));
             writer.merges.assertExplains(counts.getLong(writer.name));
-            increments.done += writer.increments.done;
-            increments.unknown += writer.increments.unknown;
+            increments.add(writer.increments);
         }
         increments.assertExplains(Long.parseLong(values.get(COUNTER)));
     }
@@ -105,31 +96,5 @@ public final class SiteWriter {
     @Override
     public String toString() {
         return name + ": puts and deletes " + others + ", merges " + merges + ", increments " + increments;
-    }
-
-    private static final class Outcomes {
-        private long done;
-        private long unknown;
-
-        /** Returns whether the write is confirmed. */
-        boolean count(Future<?> write) {
-            try {
-                write.await();
-                done++;
-                return true;
-            } catch (OutcomeUnknownException | NotDoneException failed) {
-                unknown += failed instanceof NotDoneException ? 0 : 1;
-                return false;
-            }
-        }
-
-        void assertExplains(long count) {
-            assertTrue(done > 0 && done <= count && count <= done + unknown, count + " counted after " + this);
-        }
-
-        @Override
-        public String toString() {
-            return done + " (" + unknown + " unknown)";
-        }
     }
 }

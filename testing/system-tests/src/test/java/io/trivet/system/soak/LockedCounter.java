@@ -2,36 +2,36 @@ package io.trivet.system.soak;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.LockOptions;
-import io.trivet.api.OutcomeUnknownException;
 import io.trivet.client.Lease;
 import io.trivet.client.TrivetClient;
+import io.trivet.system.support.RepeatedCalls;
+import io.trivet.system.support.WriteOutcomes;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** Lets clients read a number and write the next one. Only a lock keeps two of them from writing the same number. */
 final class LockedCounter {
     private static final String KEY = "locked/counter";
     private static final int CLIENTS = 3;
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     /** Many faults last longer, so that holders lose their locks. */
     private static final Duration LEASE = Duration.ofSeconds(3);
 
     private final TrivetClient client;
     private final NavigableMap<Long, Long> fencingNumbersByCount = new ConcurrentSkipListMap<>();
-    private final AtomicLong unknown = new AtomicLong();
+    private final WriteOutcomes counts = new WriteOutcomes();
     private final List<RepeatedCalls> clients;
 
     LockedCounter(TrivetClient client) {
         this.client = client;
         client.put(KEY, "0").await();
-        clients = Stream.generate(() -> new RepeatedCalls("lock-holder", this::count))
+        clients = Stream.generate(() -> new RepeatedCalls("lock-holder", PAUSE, this::count))
                 .limit(CLIENTS)
                 .toList();
     }
@@ -42,14 +42,13 @@ final class LockedCounter {
                 .await();
         try {
             long count = read() + 1;
-            client.transaction()
+            if (counts.count(client.transaction()
                     .ifHeld(lease)
                     .put(KEY, Long.toString(count))
-                    .commit()
-                    .await();
-            assertNull(fencingNumbersByCount.put(count, lease.fencingNumber()), "Two holders have written " + count);
-        } catch (OutcomeUnknownException mayHaveCounted) {
-            unknown.incrementAndGet();
+                    .commit())) {
+                assertNull(
+                        fencingNumbersByCount.put(count, lease.fencingNumber()), "Two holders have written " + count);
+            }
         } finally {
             lease.release().await();
         }
@@ -62,14 +61,10 @@ final class LockedCounter {
     /** Stops the clients, checks their counts, and returns a summary. */
     String stopAndVerify() {
         clients.forEach(RepeatedCalls::stop);
-        long count = read();
-        long confirmed = fencingNumbersByCount.size();
-        String summary = "%,d counts under a lock, %d unknown".formatted(confirmed, unknown.get());
-        assertTrue(
-                confirmed > 0 && confirmed <= count && count <= confirmed + unknown.get(), count + " after " + summary);
+        counts.assertExplains(read());
         List<Long> fencingNumbers = List.copyOf(fencingNumbersByCount.values());
         assertEquals(
                 fencingNumbers.stream().sorted().distinct().toList(), fencingNumbers, "Fencing numbers must rise.");
-        return summary;
+        return "counts under a lock " + counts;
     }
 }

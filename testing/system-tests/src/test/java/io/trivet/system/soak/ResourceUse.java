@@ -40,9 +40,8 @@ public final class ResourceUse {
         this.histograms = Files.createDirectories(histograms);
     }
 
-    /** @param directory the node's directory in a local cluster */
-    public void sampleNode(String name, Path directory) throws IOException {
-        String pid = Files.readString(directory.resolve("pid")).strip();
+    public void sampleNode(String name, long processId) throws IOException {
+        String pid = Long.toString(processId);
         if (!pids.computeIfAbsent(name, first -> pid).equals(pid)) {
             throw new AssertionError(name + " was restarted, which hides its leaks.");
         }

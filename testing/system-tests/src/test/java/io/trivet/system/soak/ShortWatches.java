@@ -6,6 +6,7 @@ import io.trivet.api.KeyEvent;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.KeyWatch;
 import io.trivet.client.TrivetClient;
+import io.trivet.system.support.RepeatedCalls;
 import io.trivet.system.support.TimedWait;
 import java.time.Duration;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ShortWatches {
     private static final String PREFIX = "watched/";
     private static final Duration TTL = Duration.ofSeconds(5);
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private static final double MAX_SKIPPED_SHARE = 0.1;
 
@@ -28,7 +30,7 @@ final class ShortWatches {
 
     ShortWatches(TrivetClient client) {
         this.client = client;
-        calls = new RepeatedCalls("watcher", this::watchOneWrite);
+        calls = new RepeatedCalls("watcher", PAUSE, this::watchOneWrite);
     }
 
     private void watchOneWrite() {

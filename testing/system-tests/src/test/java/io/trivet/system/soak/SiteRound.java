@@ -72,11 +72,12 @@ public final class SiteRound implements AutoCloseable {
 
     /** Both sites must have stopped and caught up. */
     public void verify() {
-        progress.log("%s: %s.", site.name(), load.verify());
+        // The sites purge tombstones after a second.
+        progress.log("%s: %s.", site.name(), load.verify(false));
     }
 
-    public void saveDiagnostics() throws IOException {
-        load.saveDiagnostics();
+    public void saveHistory() throws IOException {
+        load.saveHistory();
     }
 
     @Override

@@ -1,30 +1,28 @@
-package io.trivet.system.soak;
+package io.trivet.system.support;
 
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
-import io.trivet.system.support.TimedWait;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Repeats blocking calls on its own thread. Faults may fail the calls, but any other failure ends the thread. */
-final class RepeatedCalls {
-    private static final Duration PAUSE = Duration.ofMillis(200);
+public final class RepeatedCalls implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(4);
 
     private final AtomicLong succeeded = new AtomicLong();
     private final CompletableFuture<Void> end;
     private volatile boolean running = true;
 
-    RepeatedCalls(String name, Runnable calls) {
-        end = CompletableFuture.runAsync(() -> repeat(calls), task -> {
+    public RepeatedCalls(String name, Duration pause, Runnable calls) {
+        end = CompletableFuture.runAsync(() -> repeat(calls, pause), task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);
             thread.start();
         });
     }
 
-    private void repeat(Runnable calls) {
+    private void repeat(Runnable calls, Duration pause) {
         while (running) {
             try {
                 calls.run();
@@ -32,14 +30,27 @@ final class RepeatedCalls {
             } catch (NotDoneException | OutcomeUnknownException duringAFault) {
                 // The next calls take its place.
             }
-            TimedWait.sleep(PAUSE);
+            TimedWait.sleep(pause);
         }
     }
 
-    /** Passes on the failure that has ended the thread, if any. Returns how often the calls have succeeded. */
-    long stop() {
-        running = false;
+    /** Passes on the failure that has ended the thread, if any. */
+    public void check() {
+        if (end.isDone()) {
+            TimedWait.join(STOP_TIMEOUT, end);
+        }
+    }
+
+    /** Waits for the current calls, and passes on their failure. Returns how often the calls have succeeded. */
+    public long stop() {
+        close();
         TimedWait.join(STOP_TIMEOUT, end);
         return succeeded.get();
+    }
+
+    /** Stops without waiting. */
+    @Override
+    public void close() {
+        running = false;
     }
 }
