@@ -7,7 +7,6 @@ import io.trivet.settings.HostPort;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.tls.TlsPolicy;
 import io.trivet.transport.cluster.NodeDiscovery.JoinAttempt;
-import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -15,7 +14,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +149,7 @@ final class SessionFactory {
         Future<Vertx> starting = Vertx.builder()
                 .with(options(address))
                 .withTransport(transport)
-                .withClusterManager(new QuietClusterManager(hazelcast))
+                .withClusterManager(new SessionClusterManager(hazelcast))
                 .buildClustered();
         Handler<Throwable> unhandled =
                 ignoringFailedWrites(failure -> LOG.error("Unhandled exception in the cluster session", failure));
@@ -161,18 +159,6 @@ final class SessionFactory {
             // Vert.x may still start after the timeout, and would then leak.
             starting.onSuccess(Vertx::close);
             throw e;
-        }
-    }
-
-    /** Ignores failures on leaving. They are expected, because Hazelcast is terminated first. */
-    private static final class QuietClusterManager extends HazelcastClusterManager {
-        QuietClusterManager(HazelcastInstance hazelcast) {
-            super(hazelcast);
-        }
-
-        @Override
-        public void leave(Completable<Void> left) {
-            super.leave((nothing, failure) -> left.succeed());
         }
     }
 

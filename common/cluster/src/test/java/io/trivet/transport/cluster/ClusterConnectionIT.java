@@ -1,6 +1,7 @@
 package io.trivet.transport.cluster;
 
 import static io.trivet.fixture.Waits.await;
+import static io.trivet.fixture.Waits.awaitInCluster;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +22,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -193,6 +195,32 @@ final class ClusterConnectionIT {
         sender.send("trivet.n1." + second + ".main", HELLO);
         assertEquals(HELLO, next(endpoint), "messages to the previous session do not arrive");
         assertEquals(2, receiver.counters().sessions());
+    }
+
+    /** A node starts a new session after each long freeze, so anything that a session leaves behind adds up. */
+    @Test
+    void anEndedSessionLeavesNoThreadsAndNoObjects() throws Exception {
+        ClusterConnection one = connection(0, new RecordingListener());
+        ClusterConnection two = connection(1, new RecordingListener());
+        BlockingQueue<Buffer> news = subscribe(two, "news");
+        await(one.start(local));
+        await(two.start(local));
+        one.publish("news", HELLO);
+        assertEquals(HELLO, next(news));
+        List<Thread> threads = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("vertx-hazelcast"))
+                .toList();
+        List<WeakReference<Object>> instances = Hazelcast.getAllHazelcastInstances().stream()
+                .map(hazelcast -> new WeakReference<Object>(HazelcastInternals.node(hazelcast)))
+                .toList();
+        assertFalse(threads.isEmpty());
+
+        List.of(one, two).forEach(connection -> connection.endSession("caused by the test"));
+        awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
+        awaitInCluster(() -> {
+            System.gc();
+            return instances.stream().allMatch(instance -> instance.refersTo(null));
+        });
     }
 
     @Test

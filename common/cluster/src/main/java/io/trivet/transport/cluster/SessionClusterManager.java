@@ -1,0 +1,70 @@
+package io.trivet.transport.cluster;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.vertx.core.Completable;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import io.vertx.spi.cluster.hazelcast.impl.SubsMapHelper;
+import io.vertx.spi.cluster.hazelcast.impl.Throttling;
+import java.lang.reflect.Field;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cluster manager of one session. When the session ends, it releases what Vert.x would keep until the process
+ * exits. Otherwise each rejoin would leave two threads and a whole Hazelcast instance behind.
+ */
+final class SessionClusterManager extends HazelcastClusterManager {
+    private static final Logger LOG = LoggerFactory.getLogger(SessionClusterManager.class);
+
+    private VertxInternal vertx;
+
+    SessionClusterManager(HazelcastInstance hazelcast) {
+        super(hazelcast);
+    }
+
+    @Override
+    public void init(Vertx vertx) {
+        super.init(vertx);
+        this.vertx = (VertxInternal) vertx;
+    }
+
+    /** Ignores failures. They are expected, because Hazelcast is terminated first. */
+    @Override
+    public void leave(Completable<Void> left) {
+        super.leave((nothing, failure) -> {
+            stopThreads();
+            // The resolver waits for the end of its event loop, but that loop belongs to the node and keeps running.
+            vertx.nameResolver().nettyAddressResolverGroup().close();
+            left.succeed();
+        });
+    }
+
+    /** The superclass stops one executor only while Hazelcast runs, and never the other one. Both are private. */
+    private void stopThreads() {
+        stop(read(HazelcastClusterManager.class, "eventExecutor", this));
+
+        stop(read(HazelcastClusterManager.class, "subsMapHelper", this)
+                .flatMap(helper -> read(SubsMapHelper.class, "throttling", helper))
+                .flatMap(throttling -> read(Throttling.class, "executorService", throttling)));
+    }
+
+    private static void stop(Optional<Object> executor) {
+        executor.map(ExecutorService.class::cast).ifPresent(ExecutorService::shutdownNow);
+    }
+
+    /** The result is empty if the join has failed before it set the field. */
+    private static Optional<Object> read(Class<?> type, String name, Object owner) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return Optional.ofNullable(field.get(owner));
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            LOG.warn("Cannot stop a thread of the ended session. Use the version of Vert.x that Trivet ships.", e);
+            return Optional.empty();
+        }
+    }
+}
