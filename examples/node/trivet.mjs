@@ -34,12 +34,11 @@ export async function call(method, path, { body, key, headers, wait = 0 } = {}) 
   throw new Error(`The outcome of ${method} ${path} is unknown: ${failure}`);
 }
 
-/** Yields each event's name and data, and resumes at another node for up to 20 s. List the keys again after "reset". */
+/** Yields each event's name and data, and resumes at another node. Gives up after 40 failed attempts in a row. List the keys again after "reset". */
 export async function* watch(prefix) {
   const headers = { ...AUTH };
   const query = new URLSearchParams({ prefix, values: true, heartbeat: "1s" });
-  let heardAt = Date.now();
-  for (let attempt = 0; ; attempt++) {
+  for (let attempt = 0, failures = 0; ; attempt++) {
     const abort = new AbortController();
     const silence = setTimeout(() => abort.abort(), 5000);
     let response, event, failure, rest = "";
@@ -54,7 +53,7 @@ export async function* watch(prefix) {
           else if (line.startsWith("data: ")) yield [event, JSON.parse(line.slice(6))];
           else if (line.startsWith("id: ")) headers["Last-Event-ID"] = line.slice(4);
         }
-        if (response.ok) heardAt = Date.now();
+        if (response.ok) failures = 0;
       }
     } catch (error) {
       failure = error.cause ?? error; // The node is down or paused, or its certificate is not trusted.
@@ -62,7 +61,7 @@ export async function* watch(prefix) {
       clearTimeout(silence);
     }
     if (response?.status >= 400 && response.status < 500) throw new Error(rest);
-    if (Date.now() > heardAt + 20_000) throw new Error(`No node serves the watch: ${failure ?? rest}`);
+    if (++failures === 40) throw new Error(`No node serves the watch: ${failure ?? rest}`);
     await sleep(500);
   }
 }

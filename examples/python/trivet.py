@@ -36,8 +36,8 @@ def call(method, path, body=None, key=None, headers={}, wait=0):
 
 
 def watch(prefix):
-    """Yields each event's name and data, and resumes at another node for up to 20 s. List the keys again after "reset"."""
-    headers, heard_at = dict(AUTH), time.monotonic()
+    """Yields each event's name and data, and resumes at another node. Gives up after 40 failed attempts in a row. List the keys again after "reset"."""
+    headers, failures = dict(AUTH), 0
     for url in itertools.cycle(URLS):
         query = urllib.parse.urlencode({"prefix": prefix, "values": "true", "heartbeat": "1s"})
         try:
@@ -50,9 +50,10 @@ def watch(prefix):
                         yield event, json.loads(value)
                     elif field == "id" and value.endswith("\n"):
                         headers["Last-Event-ID"] = value.strip()
-                    heard_at = time.monotonic()
+                    failures = 0
         except (OSError, http.client.HTTPException) as error:
-            if getattr(error, "code", 500) < 500 or time.monotonic() > heard_at + 20:
+            failures += 1
+            if getattr(error, "code", 500) < 500 or failures == 40:
                 raise
         time.sleep(0.5)
 
