@@ -57,8 +57,8 @@ public final class ClusterSecrets {
         // Otherwise only the first backup would reveal this, hours later.
         cluster.text("/backup/secret")
                 .filter(name -> stored.apply(name).isEmpty())
-                .ifPresent(name -> problems.add(
-                        "Backups will fail, because the Secret " + name + " is missing or empty. Create it."));
+                .ifPresent(name -> problems.add("Backups will fail, because the Secret " + name
+                        + " is missing or empty. Store the credentials in it."));
     }
 
     /** The Secrets to create or replace. Each depends only on earlier ones, so the caller may stop at any point. */

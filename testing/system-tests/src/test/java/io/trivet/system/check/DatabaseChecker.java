@@ -80,8 +80,8 @@ public final class DatabaseChecker {
      * Waits until each partition's voters have the same row count and digest, and no other worker has rows of it.
      *
      * @param partitions the list from /v1/partitions
-     * @param withTombstones false if purges ran during faults. A replica that misses a purge keeps the tombstone until
-     *     a scrub finds it.
+     * @param withTombstones whether tombstones count as rows. Pass false if purges ran during faults: a replica that
+     *     misses a purge keeps the tombstone until a scrub finds it.
      */
     public void awaitEqualDigests(JsonArray partitions, boolean withTombstones) {
         TimedWait.until("waiting for equal digests", TIMEOUT, () -> {

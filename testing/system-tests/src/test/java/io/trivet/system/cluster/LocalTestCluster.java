@@ -212,7 +212,9 @@ public final class LocalTestCluster implements ClusterUnderTest {
     }
 
     public long pidOf(String name) {
-        return ProcessFaults.process(data.resolve(name)).orElseThrow().pid();
+        return ProcessFaults.process(data.resolve(name))
+                .orElseThrow(() -> new AssertionError(name + " is not running."))
+                .pid();
     }
 
     @Override

@@ -72,7 +72,7 @@ public final class SiteRound implements AutoCloseable {
 
     /** Both sites must have stopped and caught up. */
     public void verify() {
-        // The sites purge tombstones after a second.
+        // The sites purge tombstones after a second, so the comparison ignores them.
         progress.log("%s: %s.", site.name(), load.verify(false));
     }
 

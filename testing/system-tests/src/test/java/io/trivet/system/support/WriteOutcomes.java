@@ -36,7 +36,7 @@ public final class WriteOutcomes {
         long confirmed = done.get();
         assertTrue(
                 confirmed > 0 && confirmed <= count && count <= confirmed + unknown.get(),
-                count + " counted after " + this);
+                "The stored number is " + count + ", after these confirmed writes: " + this);
     }
 
     @Override
