@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -275,6 +276,26 @@ class ScriptedWatchIT extends ScriptedClientFixture {
         view(node, new ViewOptions());
         send(node, put("a=2"), END);
         expect("a:>2 up down up");
+    }
+
+    /** A view that waits for one read after another falls behind a busy prefix. */
+    @Test
+    void aViewReadsNewKeysTogetherAlthoughTheyArriveApart() {
+        AtomicInteger open = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        ScriptedNode node = node(stream(READY), page(null), read -> {
+            most.accumulateAndGet(open.incrementAndGet(), Math::max);
+            vertx.setTimer(50, id -> {
+                open.decrementAndGet();
+                value("1").handle(read);
+            });
+        });
+        KeyView view = view(node, new ViewOptions());
+        for (int key = 0; key < 100; key++) {
+            send(node, "event: put\ndata: " + entry(key + "=1") + "\n\n");
+        }
+        awaitThat(() -> view.asMap().size() == 100);
+        assertTrue(most.get() > 1 && most.get() <= 16, most + " reads at once");
     }
 
     @Test

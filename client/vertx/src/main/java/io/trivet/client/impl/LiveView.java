@@ -12,6 +12,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ import java.util.function.Supplier;
  * never older than anything seen before.
  */
 final class LiveView implements KeyView, WatchLoop.Sink {
+    /** Bounds the values that are read at once. */
+    private static final int MAX_READS = 16;
+
     private final CallDispatcher client;
     private final ViewOptions limits;
     private final WatchLoop loop;
@@ -71,16 +75,28 @@ final class LiveView implements KeyView, WatchLoop.Sink {
     public Future<Void> onChanges(List<KeyEvent> changes) {
         Map<String, KeyValue> reported = new LinkedHashMap<>();
         changes.forEach(change -> reported.put(change.key(), change.entry()));
+        return applyReported(reported.entrySet().iterator());
+    }
+
+    private Future<Void> applyReported(Iterator<Map.Entry<String, KeyValue>> remaining) {
+        Map<String, KeyValue> reported = new LinkedHashMap<>();
         Map<String, KeyValue> next = new LinkedHashMap<>();
         List<Future<?>> reads = new ArrayList<>();
-        reported.forEach((key, state) -> {
+        while (remaining.hasNext() && reads.size() < MAX_READS) {
+            Map.Entry<String, KeyValue> change = remaining.next();
+            String key = change.getKey();
+            KeyValue state = change.getValue();
+            reported.put(key, state);
             if (inStep.contains(key) && (state == null || state.hasValue())) {
                 next.put(key, state);
             } else if (!Objects.equals(state, entries.get(key))) {
                 reads.add(loop.read(key).map(found -> next.put(key, found.orElse(null))));
             }
+        }
+        return Future.all(reads).compose(all -> apply(next)).compose(applied -> {
+            reported.forEach(this::updateInStep);
+            return remaining.hasNext() ? applyReported(remaining) : Future.succeededFuture();
         });
-        return Future.all(reads).compose(all -> apply(next)).onSuccess(applied -> reported.forEach(this::updateInStep));
     }
 
     /** An absent key is never in step, because two deletions look the same. */

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Reads server-sent events from one node, only on demand. It fails when the node is silent. */
+/** Reads server-sent events from one node, only a little ahead of demand. It fails when the node is silent. */
 final class WatchConnection {
     static final long HEARTBEAT_MILLIS = 500;
     private static final long TICK_MILLIS = 250;
     /** An event holds a value of up to 256 KiB and its key. JSON takes up to six bytes for each of their bytes. */
     private static final int MAX_LINE_BYTES = 2 << 20;
+    /** Events collect while the reader is busy, so that a reader that lags can take more of them at once. */
+    private static final int READ_AHEAD_BYTES = 64 << 10;
 
     private final CallDispatcher client;
     private final RemoteNode node;
@@ -28,6 +30,7 @@ final class WatchConnection {
     private boolean streaming;
     private long patienceMillis;
     private long silentTicks;
+    private long bytesSinceEmpty;
 
     /** One event. Missing fields are empty. */
     record Frame(String name, String data, String id) {
@@ -70,6 +73,7 @@ final class WatchConnection {
         if (failure != null) {
             return Future.failedFuture(failure);
         }
+        bytesSinceEmpty = 0;
         waiting = Promise.promise();
         Future<Void> arrived = waiting.future();
         if (response.succeeded()) {
@@ -91,7 +95,7 @@ final class WatchConnection {
             streaming = true;
             head.handler(chunk -> {
                 lines.handle(chunk);
-                onChunk();
+                onChunk(chunk.length());
             });
             head.endHandler(end -> close(new IOException("the node ended the stream")));
         } else {
@@ -131,10 +135,13 @@ final class WatchConnection {
         }
     }
 
-    private void onChunk() {
+    private void onChunk(int length) {
         silentTicks = 0;
+        bytesSinceEmpty += length;
         if (!frames.isEmpty()) {
-            response.result().pause();
+            if (bytesSinceEmpty >= READ_AHEAD_BYTES) {
+                response.result().pause();
+            }
             wakeReader(null);
         }
     }

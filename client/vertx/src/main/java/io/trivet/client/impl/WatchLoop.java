@@ -33,8 +33,8 @@ final class WatchLoop {
     private static final long MAX_RETRY_MILLIS = 2_000;
     /** A stream resumes at the event that broke it, so one unreadable event can break every further stream. */
     private static final int MAX_UNREADABLE_STREAMS = 3;
-    /** Bounds the values that a sink reads at once. */
-    private static final int MAX_CHANGES = 16;
+
+    private static final int MAX_CHANGES = 256;
 
     private static final int PAGE_KEYS = 500;
     private static final Map<String, Type> CHANGES =
