@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -153,7 +152,10 @@ class SoakIT {
             Map<String, String> seen = new TreeMap<>();
             views.get(site).asMap().forEach((key, entry) -> seen.put(key, entry.text()));
             Map<String, String> stored = site.values("");
-            return seen.equals(stored) ? Optional.empty() : Optional.of("It has " + seen + " instead of " + stored);
+            return Stream.concat(stored.keySet().stream(), seen.keySet().stream())
+                    .filter(key -> !Objects.equals(seen.get(key), stored.get(key)))
+                    .findFirst()
+                    .map(key -> "Its %s is %s instead of %s.".formatted(key, seen.get(key), stored.get(key)));
         });
     }
 
