@@ -30,7 +30,7 @@ final class WatchConnection {
     private boolean streaming;
     private long patienceMillis;
     private long silentTicks;
-    private long bytesSinceEmpty;
+    private long bytesReadAhead;
 
     /** One event. Missing fields are empty. */
     record Frame(String name, String data, String id) {
@@ -73,7 +73,7 @@ final class WatchConnection {
         if (failure != null) {
             return Future.failedFuture(failure);
         }
-        bytesSinceEmpty = 0;
+        bytesReadAhead = 0;
         waiting = Promise.promise();
         Future<Void> arrived = waiting.future();
         if (response.succeeded()) {
@@ -137,9 +137,9 @@ final class WatchConnection {
 
     private void onChunk(int length) {
         silentTicks = 0;
-        bytesSinceEmpty += length;
+        bytesReadAhead += length;
         if (!frames.isEmpty()) {
-            if (bytesSinceEmpty >= READ_AHEAD_BYTES) {
+            if (bytesReadAhead >= READ_AHEAD_BYTES) {
                 response.result().pause();
             }
             wakeReader(null);

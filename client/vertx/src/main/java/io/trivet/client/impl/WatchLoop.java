@@ -34,6 +34,7 @@ final class WatchLoop {
     /** A stream resumes at the event that broke it, so one unreadable event can break every further stream. */
     private static final int MAX_UNREADABLE_STREAMS = 3;
 
+    /** Bounds the work of one step, which runs on the event loop. */
     private static final int MAX_CHANGES = 256;
 
     private static final int PAGE_KEYS = 500;

@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 
@@ -51,12 +52,20 @@ final class WatchStream implements KeyWatch, WatchLoop.Sink {
         if (!values || changes.stream().noneMatch(fetcher::needsRead)) {
             return deliver(changes);
         }
-        Future<Void> done = Future.succeededFuture();
-        for (KeyEvent change : changes) {
-            done = done.compose(previous -> fetcher.resolve(change))
-                    .compose(event -> deliver(event.stream().toList()));
+        Promise<Void> done = Promise.promise();
+        deliverWithValues(changes.iterator(), done);
+        return done.future();
+    }
+
+    /** Builds no chain of futures, because a failure would pass through all its links on one stack. */
+    private void deliverWithValues(Iterator<KeyEvent> remaining, Promise<Void> done) {
+        if (!remaining.hasNext()) {
+            done.complete();
+            return;
         }
-        return done;
+        fetcher.resolve(remaining.next())
+                .compose(event -> deliver(event.stream().toList()))
+                .onComplete(delivered -> deliverWithValues(remaining, done), done::fail);
     }
 
     @Override
