@@ -31,6 +31,7 @@ class InternalApiTest {
             HttpServerInternals       reaches the channel and the context of an HTTP connection, and avoids copies
             PostgresLoginAttempt      closes the socket that the driver leaks after a failed login
             ProcessSignal             handles signals, so that the command line can pass them to a child process
+            SessionClusterManager     stops the threads and the name resolver that a closed Vert.x leaves behind
             SessionFactory            recognizes a harmless exception of the event bus by its stack trace
             SharedDataProvider        implements a service interface of Vert.x that has an internal parameter
             SharedEventLoopTransport  shares an event loop between two instances of Vert.x, and guards the bus port

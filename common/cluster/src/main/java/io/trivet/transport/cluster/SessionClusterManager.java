@@ -37,13 +37,13 @@ final class SessionClusterManager extends HazelcastClusterManager {
     public void leave(Completable<Void> left) {
         super.leave((nothing, failure) -> {
             stopThreads();
-            // The resolver waits for the end of its event loop, but that loop belongs to the node and keeps running.
+            // Netty keeps the resolver until its event loop stops, but that loop belongs to the node.
             vertx.nameResolver().nettyAddressResolverGroup().close();
             left.succeed();
         });
     }
 
-    /** The superclass stops one executor only while Hazelcast runs, and never the other one. Both are private. */
+    /** The superclass stops the event executor only while Hazelcast runs, and the throttling executor never. */
     private void stopThreads() {
         stop(read(HazelcastClusterManager.class, "eventExecutor", this));
 
@@ -56,7 +56,7 @@ final class SessionClusterManager extends HazelcastClusterManager {
         executor.map(ExecutorService.class::cast).ifPresent(ExecutorService::shutdownNow);
     }
 
-    /** The result is empty if the join has failed before it set the field. */
+    /** The result is empty if the field is unreadable, or if a failed join has not set it. */
     private static Optional<Object> read(Class<?> type, String name, Object owner) {
         try {
             Field field = type.getDeclaredField(name);

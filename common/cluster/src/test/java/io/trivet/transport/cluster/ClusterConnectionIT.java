@@ -215,7 +215,7 @@ final class ClusterConnectionIT {
                 .toList();
         assertFalse(threads.isEmpty());
 
-        List.of(one, two).forEach(connection -> connection.endSession("caused by the test"));
+        await(Future.all(one.stop(local), two.stop(local)));
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
         awaitInCluster(() -> {
             System.gc();

@@ -8,7 +8,6 @@ import io.trivet.tls.TlsPolicy;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +95,7 @@ final class ForeignNode {
             Vertx clustered = Vertx.builder()
                     .with(options)
                     .withTransport(SharedEventLoopTransport.of(local, tls))
-                    .withClusterManager(new HazelcastClusterManager(hazelcast))
+                    .withClusterManager(new SessionClusterManager(hazelcast))
                     .buildClustered()
                     .await();
             // The write fails if the topic has no subscribers.
