@@ -46,7 +46,6 @@ final class SessionClusterManager extends HazelcastClusterManager {
     /** The superclass stops the event executor only while Hazelcast runs, and the throttling executor never. */
     private void stopThreads() {
         stop(read(HazelcastClusterManager.class, "eventExecutor", this));
-
         stop(read(HazelcastClusterManager.class, "subsMapHelper", this)
                 .flatMap(helper -> read(SubsMapHelper.class, "throttling", helper))
                 .flatMap(throttling -> read(Throttling.class, "executorService", throttling)));
