@@ -92,7 +92,7 @@ final class BankBackups implements ProgressListener, AutoCloseable {
 
     /** Waits for the current backup and its check. */
     void stop() {
-        calls.stop();
+        calls.stop(Duration.ofMinutes(2));
     }
 
     @Override

@@ -77,7 +77,7 @@ public final class SiteWriter {
     }
 
     public void stop() {
-        calls.stop();
+        calls.stop(Duration.ofMinutes(3));
     }
 
     /** The writers must be stopped, and the site must have caught up. */

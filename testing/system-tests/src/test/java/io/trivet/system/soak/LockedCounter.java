@@ -60,7 +60,7 @@ final class LockedCounter {
 
     /** Stops the clients, checks their counts, and returns a summary. */
     String stopAndVerify() {
-        clients.forEach(RepeatedCalls::stop);
+        clients.forEach(calls -> calls.stop(Duration.ofMinutes(4)));
         counts.assertExplains(read());
         List<Long> fencingNumbers = List.copyOf(fencingNumbersByCount.values());
         assertEquals(

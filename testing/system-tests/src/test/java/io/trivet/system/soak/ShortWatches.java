@@ -56,7 +56,7 @@ final class ShortWatches {
 
     /** Stops watching, waits until all keys have expired, and returns a summary. */
     String stopAndVerify() {
-        long watches = calls.stop();
+        long watches = calls.stop(Duration.ofMinutes(4));
         String summary = "%,d watches, %d without the put".formatted(watches, skipped.get());
         assertTrue(skipped.get() < watches * MAX_SKIPPED_SHARE, summary);
         long left = TimedWait.poll(

@@ -8,8 +8,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Repeats blocking calls on its own thread. Faults may fail the calls, but any other failure ends the thread. */
 public final class RepeatedCalls implements AutoCloseable {
-    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(4);
-
     private final AtomicLong succeeded = new AtomicLong();
     private final CompletableFuture<Void> end;
     private volatile boolean running = true;
@@ -37,14 +35,14 @@ public final class RepeatedCalls implements AutoCloseable {
     /** Passes on the failure that has ended the thread, if any. */
     public void check() {
         if (end.isDone()) {
-            TimedWait.join(STOP_TIMEOUT, end);
+            TimedWait.join(Duration.ZERO, end);
         }
     }
 
     /** Waits for the current calls, and passes on their failure. Returns how often the calls have succeeded. */
-    public long stop() {
+    public long stop(Duration limit) {
         close();
-        TimedWait.join(STOP_TIMEOUT, end);
+        TimedWait.join(limit, end);
         return succeeded.get();
     }
 
