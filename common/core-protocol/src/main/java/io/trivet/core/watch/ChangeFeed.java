@@ -118,7 +118,10 @@ public final class ChangeFeed {
         Optional.ofNullable(waiting.put(caller, entry))
                 .ifPresent(former -> former.response.tryComplete(ChangeBatch.EMPTY));
         if (!tryRespond(entry)) {
-            scheduler.schedule(poll.waitMillis(), () -> entry.response.tryComplete(ChangeBatch.EMPTY));
+            Scheduler.Cancellable timeout =
+                    scheduler.schedule(poll.waitMillis(), () -> entry.response.tryComplete(ChangeBatch.EMPTY));
+            // Otherwise the timer keeps the response and its values in memory until the timeout.
+            entry.response.future().onComplete(result -> timeout.cancel());
         }
         return entry.response.future().onComplete(result -> waiting.remove(caller, entry));
     }

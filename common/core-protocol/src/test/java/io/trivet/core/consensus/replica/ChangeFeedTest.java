@@ -3,6 +3,7 @@ package io.trivet.core.consensus.replica;
 import static io.trivet.core.consensus.replica.ThreeReplicas.P;
 import static io.trivet.core.consensus.replica.ThreeReplicas.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -16,13 +17,15 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeFeed;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.WatchPosition;
+import io.vertx.core.Future;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a returning watcher also gets the changes that were made while no watcher was connected. */
-class UnwatchedChangesTest {
+/** Tests the change feed of a real leader. */
+class ChangeFeedTest {
     private final ThreeReplicas cluster = new ThreeReplicas();
     private final ChangeFeed feed = new ChangeFeed(cluster.scheduler, ChangeFeed.Limits.DEFAULTS);
     private long id;
@@ -82,5 +85,23 @@ class UnwatchedChangesTest {
         assertEquals(
                 List.of("a", "b", "c"),
                 keys(since(received.to())).stream().sorted().toList());
+    }
+
+    /** A gateway may poll every few milliseconds, so responses that stay in memory add up. */
+    @Test
+    void anAnsweredLongPollReleasesItsResponse() {
+        WeakReference<ChangeBatch> response = new WeakReference<>(answerLongPoll());
+        System.gc();
+        assertNull(response.get());
+    }
+
+    private ChangeBatch answerLongPoll() {
+        WatchPosition before = since(WatchPosition.NONE).to();
+        Future<ChangeBatch> response =
+                feed.poll("gateway", new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, before)), true, 5_000));
+        put("a");
+        cluster.scheduler.advance(10);
+        assertEquals(List.of("a"), keys(response.result().partitions().get(0)));
+        return response.result();
     }
 }
