@@ -66,6 +66,7 @@ final class WorkerCommands {
     @Command(
             description = {
                 "Prepares one node for a restart.",
+                "Give exactly one --url. This command ignores TRIVET_URL.",
                 "The node at --url hands over the partitions that it leads. Only a restart makes it ready again."
                         + " A worker refuses while a quorum depends on it; try again later."
             },
