@@ -92,7 +92,9 @@ export async function withLock(name, seconds, work) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
-  console.log("Visits:", (await call("POST", "/v1/kv/example/visits?increment=1", { key: uuid7() })).text);
+  const visits = await call("POST", "/v1/kv/example/visits?increment=1", { key: uuid7() });
+  if (visits.status >= 400) throw new Error(visits.text);
+  console.log("Visits:", visits.text);
 
   for await (const [event, data] of watch("example/node/")) {
     if (event === "ready") await call("PUT", "/v1/kv/example/node/greeting", { body: "hello", key: uuid7() });

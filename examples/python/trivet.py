@@ -90,7 +90,10 @@ def lock(name, seconds=15):
 
 
 if __name__ == "__main__":
-    print("Visits:", call("POST", "/v1/kv/example/visits?increment=1", key=uuid7())[1].decode())
+    status, visits, _ = call("POST", "/v1/kv/example/visits?increment=1", key=uuid7())
+    if status >= 400:
+        raise SystemExit(visits.decode())
+    print("Visits:", visits.decode())
 
     for event, data in watch("example/python/"):
         if event == "ready":
