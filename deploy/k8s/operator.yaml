@@ -571,7 +571,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.0.0"
+          image: "trivet:1.1.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
             - operator

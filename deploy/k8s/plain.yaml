@@ -185,7 +185,7 @@ spec:
               name: "demo-admin"
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.0.0"
+        image: "trivet:1.1.0-SNAPSHOT"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:
@@ -360,7 +360,7 @@ spec:
           value: "/disk"
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.0.0"
+        image: "trivet:1.1.0-SNAPSHOT"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:

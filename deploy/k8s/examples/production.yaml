@@ -3,7 +3,7 @@ apiVersion: trivet.io/v1alpha1
 kind: TrivetCluster
 metadata: {name: shop}
 spec:
-  image: registry.example.com/trivet:1.0.0
+  image: registry.example.com/trivet:1.1.0-SNAPSHOT
   workers:
     count: 4
     resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 1Gi}}

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Trivet
-  version: 1.0.0
+  version: 1.1.0-SNAPSHOT
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -1007,7 +1007,7 @@ paths:
                     heartbeat_age_ms: 0
                     url: http://127.0.0.1:8000
                     zone: default
-                    version: 1.0.0
+                    version: 1.1.0-SNAPSHOT
                     map_version: 3
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/diagnosis:
@@ -1060,7 +1060,7 @@ paths:
                     heartbeat_age_ms: 210
                     url: http://127.0.0.1:8001
                     zone: default
-                    version: 1.0.0
+                    version: 1.1.0-SNAPSHOT
                     map_version: 3
                     number: 0
                     keys: 120
@@ -1093,7 +1093,7 @@ paths:
                 heartbeat_age_ms: 210
                 url: http://127.0.0.1:8001
                 zone: default
-                version: 1.0.0
+                version: 1.1.0-SNAPSHOT
                 map_version: 3
                 number: 0
                 keys: 120
