@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("963ab7b25e61efee", digest("--seeds", "100"));
+        assertEquals("74a16d562adc7703", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("c956ff59878d33ad", digest("--seeds", "30", "--watch"));
+        assertEquals("1c593c657a3a8665", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("75858fe6a079ca33", digest("--seeds", "15", "--transactions"));
+        assertEquals("370a936e2fa8e47d", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -120,7 +120,7 @@ class UpgradeIT {
                 "waiting for the new table",
                 TIMEOUT,
                 () -> Optional.of("It is empty.").filter(empty -> rowsInNewTable("w2") == 0));
-        assertTrue(trivet("upgrade").contains("The cluster has version 2."));
+        assertTrue(trivet("upgrade").contains("The cluster has version 3."));
         load.awaitServed();
     }
 
@@ -128,7 +128,7 @@ class UpgradeIT {
     private void refusePreviousRelease(String name) {
         NodeUnderTest node = leave(name);
         assertFails("", () -> Installation.CURRENT.restart(cluster, name));
-        String reason = " (cluster version 1), but the cluster has version 2 and runs Trivet " + NextRelease.NAME;
+        String reason = " (cluster versions 1 to 2), but the cluster has version 3 and runs Trivet " + NextRelease.NAME;
         awaitLog(name, "Exiting with code 3: this node runs Trivet", reason);
         awaitLog("w1", "Refusing a node: " + name + " runs Trivet", reason);
         next.restart(cluster, name);

@@ -16,8 +16,11 @@ public record Release(String name, int lowest, int highest) {
 
     public static final int FIRST_CLUSTER_VERSION = 1;
 
+    /** The cluster version that brings the formats of release 1.1. */
+    public static final int SECOND_CLUSTER_VERSION = 2;
+
     public static final Release OWN = new Release(
-            Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "unpackaged"), 1, 1);
+            Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "unpackaged"), 1, 2);
 
     /** The release of a node that has sent no heartbeat. */
     public static final Release UNKNOWN = new Release("", NO_CLUSTER, NO_CLUSTER);

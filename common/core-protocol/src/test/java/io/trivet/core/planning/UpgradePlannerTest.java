@@ -11,6 +11,7 @@ import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
+import io.trivet.fixture.FixedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class UpgradePlannerTest {
     private static final Release OLD = new Release("1.0.0", 1, 1);
     private static final Release NEW = new Release("1.1.0", 1, 2);
-    private static final ClusterMap MAP = PlannerFixtures.map(3, "0:ABC", "0:ABC");
+    private static final ClusterMap MAP = FixedValues.withFirstClusterVersion(PlannerFixtures.map(3, "0:ABC", "0:ABC"));
 
     private static UpgradePlanner planner(ClusterMap map, Release controller, Release... workers) {
         List<LiveNode> live = new ArrayList<>(List.of(new LiveNode("c1", OptionalInt.empty(), controller)));
