@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.http.service.OutcomeMapper;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.http.server.ApiResponse;
@@ -94,6 +95,6 @@ final class BatchResults {
         return "The write was started but not confirmed, so it may or may not take effect."
                 + " Retry it with \"idempotency_key\": \"" + id
                 + "\" within 30 s of the first attempt; it will be applied at most once."
-                + " After that time, read the data to check.";
+                + OutcomeMapper.RETRY_LIMIT;
     }
 }

@@ -19,6 +19,10 @@ import org.slf4j.LoggerFactory;
  * happen or may have happened, because that decides how to retry.
  */
 public final class OutcomeMapper {
+    /** Follows the advice to retry within 30 s. */
+    public static final String RETRY_LIMIT = " A later retry is refused, and so is a retry after 25 to 50 newer writes"
+            + " of the same key. Then read the data to check.";
+
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeMapper.class);
     private static final String OPERATION = "operation";
     private static final String SEE_CLUSTER = " If this persists, check /v1/cluster for workers that are down.";
@@ -228,7 +232,7 @@ public final class OutcomeMapper {
                         "The write was started but not confirmed, so it may or may not take effect."
                                 + " Retry it with the header 'Idempotency-Key: " + id
                                 + "' within 30 s of the first attempt; it will be applied at most once."
-                                + " After that time, read the data to check.")
+                                + RETRY_LIMIT)
                 .withField(OPERATION, id.toString());
     }
 }
