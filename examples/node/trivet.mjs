@@ -11,11 +11,11 @@ export function uuid7() {
   return `${millis.slice(0, 8)}-${millis.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
-/** Returns the status, the body and the headers. Every attempt has the same idempotency key, so a write counts once. */
+/** Returns the status, the body and the headers. Give each call a new idempotency key, so that its write counts once. */
 export async function call(method, path, { body, key, headers, wait = 0 } = {}) {
   headers = { ...AUTH, ...headers, ...(key && { "Idempotency-Key": key }) };
   const deadline = Date.now() + (wait + 20) * 1000;
-  let failure;
+  let failure, inDoubt = false;
   while (Date.now() < deadline) {
     const url = URLS[0];
     try {
@@ -23,11 +23,16 @@ export async function call(method, path, { body, key, headers, wait = 0 } = {}) 
       const response = await fetch(url + path, { method, body, headers, signal });
       const bytes = Buffer.from(await response.arrayBuffer());
       failure = `${bytes}`;
-      if (!response.ok && failure.includes("idempotency-key-too-old")) break; // An earlier attempt may have been applied.
+      if (!response.ok && failure.includes("idempotency-key-too-old")) {
+        if (inDoubt) break; // An earlier attempt may have been applied.
+        headers["Idempotency-Key"] = uuid7(); // Newer writes have overtaken this one.
+        continue;
+      }
       if (response.status < 500) return { status: response.status, bytes, text: `${bytes}`, headers: response.headers };
     } catch (error) {
       failure = error.cause ?? error; // The node is down or paused, or its certificate is not trusted.
     }
+    inDoubt = true;
     URLS.push(...URLS.splice(URLS.indexOf(url), 1)); // Later calls try this node last.
     await sleep(100);
   }
@@ -66,7 +71,7 @@ export async function* watch(prefix) {
   }
 }
 
-/** Waits for the lock, renews it in the background, and releases it when the work has ended. Call `isHeld()` during your work. */
+/** Waits for the lock, renews it in the background, and releases it when the work has ended. Call `isHeld()` during your work, and guard transactions with the `condition`. */
 export async function withLock(name, seconds, work) {
   const path = `/v1/locks/${encodeURIComponent(name)}`;
   const leaseId = randomUUID();
@@ -75,16 +80,19 @@ export async function withLock(name, seconds, work) {
     answer = await call("POST", `${path}?lease=${seconds}s&wait=5s`, { key: leaseId, wait: 5 });
   } while (answer.status === 409 && answer.text.includes("lock-timeout"));
   if (answer.status !== 200) throw new Error(answer.text);
+  const lease = JSON.parse(answer.text);
+  const condition = { lock: name, lease: leaseId, fencing_number: lease.fencing_number };
   let heldUntil = 0;
   async function renew() {
     const sentAt = performance.now();
-    const { status } = await call("PUT", `${path}?lease_id=${leaseId}`);
-    heldUntil = status === 200 ? sentAt + seconds * 800 : 0;
+    const { status, text } = await call("PUT", `${path}?lease_id=${leaseId}`);
+    // A delayed request can acquire the lock again, after others have held it.
+    heldUntil = status === 200 && JSON.parse(text).fencing_number === lease.fencing_number ? sentAt + seconds * 800 : 0;
   }
   const renewals = setInterval(() => renew().catch(console.error), seconds * 250);
   try {
     await renew(); // Only a renewal tells when the lease began.
-    return await work({ ...JSON.parse(answer.text), isHeld: () => performance.now() < heldUntil });
+    return await work({ ...lease, condition, isHeld: () => performance.now() < heldUntil });
   } finally {
     clearInterval(renewals);
     await call("DELETE", `${path}?lease_id=${leaseId}`);

@@ -12,9 +12,9 @@ def uuid7():
 
 
 def call(method, path, body=None, key=None, headers={}, wait=0):
-    """Returns the status, the body and the headers. Every attempt has the same idempotency key, so a write counts once."""
+    """Returns the status, the body and the headers. Give each call a new idempotency key, so that its write counts once."""
     headers = {**AUTH, **headers, **({"Idempotency-Key": str(key)} if key else {})}
-    deadline = time.monotonic() + wait + 20
+    deadline, in_doubt = time.monotonic() + wait + 20, False
     while time.monotonic() < deadline:
         url = URLS[0]
         try:
@@ -25,11 +25,15 @@ def call(method, path, body=None, key=None, headers={}, wait=0):
             with response:
                 answer = response.read()
             if response.code == 400 and b"idempotency-key-too-old" in answer:
-                break  # An earlier attempt may have been applied.
+                if in_doubt:
+                    break  # An earlier attempt may have been applied.
+                headers["Idempotency-Key"] = str(uuid7())  # Newer writes have overtaken this one.
+                continue
             if response.code < 500:
                 return response.code, answer, response.headers
         except (OSError, http.client.HTTPException) as error:
             answer = error  # The node is down or paused, or its certificate is not trusted.
+        in_doubt = True
         URLS[:] = sorted(URLS, key=url.__eq__)  # Later calls try this node last.
         time.sleep(0.1)
     raise RuntimeError(f"The outcome of {method} {path} is unknown: {answer}")
@@ -60,19 +64,22 @@ def watch(prefix):
 
 @contextlib.contextmanager
 def lock(name, seconds=15):
-    """Waits for the lock, renews it in the background, and releases it at the end. Call is_held() during your work."""
+    """Waits for the lock, renews it in the background, and releases it at the end. Call is_held() during your work, and guard transactions with the condition."""
     path, lease_id = "/v1/locks/" + urllib.parse.quote(name, safe=""), uuid.uuid4()
     status, body = 409, b"lock-timeout"
     while status == 409 and b"lock-timeout" in body:  # The same id keeps our place in the queue.
         status, body, _ = call("POST", f"{path}?lease={seconds}s&wait=5s", key=lease_id, wait=5)
     if status != 200:
         raise RuntimeError(body)
+    lease = json.loads(body)
     released, held_until = threading.Event(), 0
 
     def renew():
         nonlocal held_until
         sent_at = time.monotonic()
-        renewed = call("PUT", f"{path}?lease_id={lease_id}")[0] == 200
+        status, body, _ = call("PUT", f"{path}?lease_id={lease_id}")
+        # A delayed request can acquire the lock again, after others have held it.
+        renewed = status == 200 and json.loads(body)["fencing_number"] == lease["fencing_number"]
         held_until = sent_at + seconds * 0.8 if renewed else 0
         return renewed
 
@@ -83,7 +90,8 @@ def lock(name, seconds=15):
     try:
         renew()  # Only a renewal tells when the lease began.
         threading.Thread(target=keep_renewing, daemon=True).start()
-        yield {**json.loads(body), "is_held": lambda: time.monotonic() < held_until}
+        condition = {"lock": name, "lease": str(lease_id), "fencing_number": lease["fencing_number"]}
+        yield {**lease, "condition": condition, "is_held": lambda: time.monotonic() < held_until}
     finally:
         released.set()
         call("DELETE", f"{path}?lease_id={lease_id}")

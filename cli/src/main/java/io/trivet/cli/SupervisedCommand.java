@@ -26,7 +26,7 @@ final class SupervisedCommand {
     SupervisedCommand(List<String> command, Lease lease) {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("TRIVET_FENCING_NUMBER", Long.toString(lease.fencingNumber()));
-        builder.environment().put("TRIVET_LEASE", lease.key() + ":" + lease.id());
+        builder.environment().put("TRIVET_LEASE", lease.key() + ":" + lease.id() + ":" + lease.fencingNumber());
         // The launcher script replaces LC_ALL, and the command must get the user's value.
         String locale = System.getProperty("trivet.locale");
         if (locale != null) {

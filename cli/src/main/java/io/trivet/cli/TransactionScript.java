@@ -7,10 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads the words of {@code trivet txn}, and adds their conditions and operations to a transaction. */
 final class TransactionScript {
+    /** The lock's key, the lease id, and an optional fencing number. */
+    private static final Pattern LEASE = Pattern.compile("(.*):(\\w+-[\\w-]+)(?::(\\d+))?", Pattern.DOTALL);
+
     /** @param key for {@code if-held}, the lease */
     record Step(String name, String key) {}
 
@@ -54,8 +59,14 @@ final class TransactionScript {
     }
 
     private Transaction ifHeld(String lease) {
-        int colon = lease.lastIndexOf(':');
-        return transaction.ifHeld(lease.substring(0, Math.max(0, colon)), UUID.fromString(lease.substring(colon + 1)));
+        Matcher parts = LEASE.matcher(lease);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException();
+        }
+        UUID id = UUID.fromString(parts.group(2));
+        return parts.group(3) == null
+                ? transaction.ifHeld(parts.group(1), id)
+                : transaction.ifHeld(parts.group(1), id, Long.parseLong(parts.group(3)));
     }
 
     /** @param own the option that this kind of write has besides {@code ttl} */

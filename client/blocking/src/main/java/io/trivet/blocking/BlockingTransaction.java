@@ -26,10 +26,19 @@ public final class BlockingTransaction {
 
     /** Requires that the lease still holds its lock. The cluster checks this, so a frozen holder cannot write. */
     public BlockingTransaction ifHeld(Lease lease) {
-        return ifHeld(lease.key(), lease.id());
+        return ifHeld(lease.key(), lease.id(), lease.fencingNumber());
     }
 
-    /** Requires that a lease of any process holds its lock. See {@link Lease#key()} and {@link Lease#id()}. */
+    /** Requires that a lease of any process holds its lock. {@link Lease} has the three values. */
+    public BlockingTransaction ifHeld(String lockKey, UUID leaseId, long fencingNumber) {
+        transaction.ifHeld(lockKey, leaseId, fencingNumber);
+        return this;
+    }
+
+    /**
+     * Prefer the forms with a fencing number. This condition also holds if the lease has lost its lock, and a delayed
+     * request has acquired the lock again.
+     */
     public BlockingTransaction ifHeld(String lockKey, UUID leaseId) {
         transaction.ifHeld(lockKey, leaseId);
         return this;

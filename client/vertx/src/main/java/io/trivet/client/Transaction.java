@@ -17,10 +17,16 @@ import java.util.UUID;
 public interface Transaction {
     /** Requires that the lease still holds its lock. The cluster checks this, so a frozen holder cannot write. */
     default Transaction ifHeld(Lease lease) {
-        return ifHeld(lease.key(), lease.id());
+        return ifHeld(lease.key(), lease.id(), lease.fencingNumber());
     }
 
-    /** Requires that a lease of any process holds its lock. See {@link Lease#key()} and {@link Lease#id()}. */
+    /** Requires that a lease of any process holds its lock. {@link Lease} has the three values. */
+    Transaction ifHeld(String lockKey, UUID leaseId, long fencingNumber);
+
+    /**
+     * Prefer the forms with a fencing number. This condition also holds if the lease has lost its lock, and a delayed
+     * request has acquired the lock again.
+     */
     Transaction ifHeld(String lockKey, UUID leaseId);
 
     /** Requires that the key does not exist. */

@@ -66,6 +66,26 @@ class TransactionRetryTest extends ScriptedClientFixture {
     }
 
     @Test
+    void omitsTheFencingNumberOnlyAfterANodeHasRejectedIt() {
+        JsonObject unknownField = ScriptedNode.problemJson(400, "malformed-content")
+                .put("detail", "conditions[0]: Unknown field 'fencing_number'. The allowed fields are: key.");
+        ScriptedNode node = node(DISCONNECT, ScriptedNode.status(400, unknownField.encode()), results(true, DELETED));
+        clientOf(node)
+                .transaction()
+                .ifHeld("locks/a", new UUID(0, 1), 7)
+                .delete("b")
+                .commit()
+                .await();
+
+        assertEquals(
+                List.of(true, true, false),
+                node.bodies.stream()
+                        .map(body -> body.toString().contains("\"fencing_number\":7"))
+                        .toList());
+        assertEquals(1, node.distinct(HEADER).size());
+    }
+
+    @Test
     void replacesARejectedKeyIfNothingWasApplied() {
         ScriptedNode node = node(problem(503, "unavailable"), TOO_OLD, results(false, ABSENT, DELETED, ABSENT));
         assertEquals(Optional.empty(), transaction(node).commit().await().get("a"));

@@ -95,8 +95,7 @@ final class ApiRoutes {
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
         this.homes = new HomeAdvice(backend);
-        this.transactions =
-                new TransactionEndpoint(service, backend.transactions(), parser, shared.transactions, homes);
+        this.transactions = new TransactionEndpoint(service, backend, parser, shared.transactions, homes);
         this.sessions = new CausalSessions(backend, scheduler);
     }
 

@@ -2339,6 +2339,13 @@ components:
       properties:
         lock: { type: string, minLength: 1, description: The name of the lock }
         lease: { type: string, format: uuid, description: The `lease_id` of the acquisition }
+        fencing_number:
+          type: integer
+          format: int64
+          minimum: 1
+          description: >-
+            The number of the acquisition. Always send it: without it, the condition also holds if a delayed request has
+            given the lease its lock again. It is ignored until the upgrade from 1.0 is finalized.
         prefix: { type: string, default: locks/, description: The prefix with which the lock was acquired }
     TransactionOperation:
       type: object

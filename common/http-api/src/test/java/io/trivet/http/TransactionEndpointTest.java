@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.fixture.FixedValues;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -35,6 +36,7 @@ class TransactionEndpointTest {
     @BeforeEach
     void reset() {
         SERVER.reset();
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
     }
 
     private static String body(String conditions, String operations) {
@@ -131,6 +133,43 @@ class TransactionEndpointTest {
         SERVER.get("/v1/kv/n").hasBody("1");
     }
 
+    /** Returns a condition on a grant that has ended. A delayed request has then acquired the lock again. */
+    private static String conditionOnLostGrant() {
+        String lease = UUID.randomUUID().toString();
+        long lost = SERVER.call("POST", "/v1/locks/job", "", "Idempotency-Key: " + lease)
+                .json()
+                .getLong("fencing_number");
+        String held = "{'lock':'job','lease':'" + lease + "','fencing_number':" + lost + "}";
+        send(held, COUNT).is(200);
+        SERVER.delete("/v1/locks/job?lease_id=" + lease).is(204);
+        SERVER.call("POST", "/v1/locks/job", "", "Idempotency-Key: " + lease).is(200);
+        return held;
+    }
+
+    @Test
+    void aHolderThatHasLostItsLockGainsNothingFromADelayedAcquisition() {
+        assertDetail(
+                "with the fencing number", send(conditionOnLostGrant(), COUNT).is(412));
+        SERVER.get("/v1/kv/n").hasBody("1");
+    }
+
+    @Test
+    void noLeaderGetsAFencingNumberBeforeTheUpgradeIsFinalized() {
+        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
+        send(conditionOnLostGrant(), COUNT).is(200);
+    }
+
+    @Test
+    void aRetryMayOmitTheFencingNumber() {
+        JsonObject lease = SERVER.post("/v1/locks/job").json();
+        String held = "{'lock':'job','lease':'" + lease.getString("lease_id") + "'}";
+        String id = send(held.replace("}", ",'fencing_number':" + lease.getLong("fencing_number") + "}"), COUNT)
+                .is(200)
+                .header("trivet-operation")
+                .orElseThrow();
+        assertTrue(send(held, COUNT, "Idempotency-Key: " + id).is(200).json().getBoolean("replayed"));
+    }
+
     @ParameterizedTest
     @CsvSource({"text, not-a-number", "9, limit-exceeded"})
     void aFailedIncrementIsNamedAndChangesNothing(String value, String problem) {
@@ -182,6 +221,8 @@ class TransactionEndpointTest {
             {'lock':'job'}                         | needs the lock's name
             {'lock':'','lease':'LEASE'}            | needs the lock's name
             {'lock':'job','lease':'1'}             | 'lease' must be
+            {'lock':'job','lease':'LEASE','fencing_number':0} | 'fencing_number' must be
+            {'key':'a','version':1,'fencing_number':1} | accepts only
             {'lock':'job','lease':'LEASE','version':1} | accepts only
             {'lock':'job','lease':'LEASE','prefix':'x'} | must end with a slash
             null                                   | must be a JSON object

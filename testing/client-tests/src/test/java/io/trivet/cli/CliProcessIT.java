@@ -103,6 +103,8 @@ class CliProcessIT {
         assertTrue(line.matches("€ C \\d+ \\S+"), line);
         String write = "txn --timeout 30s if-held " + line.split(" ")[3] + " put a 1";
         CliRun.of(url, "", new byte[0], write).exits(0);
+        CliRun.of(url, "", new byte[0], write.replaceFirst(":\\d+ ", " ")).exits(0);
+        CliRun.of(url, "", new byte[0], write.replaceFirst(":(\\d+) ", ":$10 ")).exits(4);
         assertTrue(client.lock("grün").tryAcquire().await().isEmpty());
         process.outputWriter().append("TERM\n").flush();
         assertEquals(42, process.waitFor());

@@ -2,10 +2,12 @@ package io.trivet.client.impl;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -227,7 +229,11 @@ final class RetryingCall<T> {
                 return;
             }
         }
-        if (problem.isRetryable()) {
+        Optional<Buffer> olderBody = request.olderBody.apply(problem);
+        if (olderBody.isPresent()) {
+            request.body = olderBody.get();
+            retry(attempt, problem, true);
+        } else if (problem.isRetryable()) {
             if (!problem.isOverload()) {
                 attempt.node.probe();
             }

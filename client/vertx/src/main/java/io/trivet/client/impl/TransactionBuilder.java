@@ -33,6 +33,13 @@ final class TransactionBuilder implements Transaction {
     }
 
     @Override
+    public Transaction ifHeld(String lockKey, UUID leaseId, long fencingNumber) {
+        ifHeld(lockKey, leaseId);
+        conditions.get(conditions.size() - 1).put(TransactionCall.FENCING_NUMBER, fencingNumber);
+        return this;
+    }
+
+    @Override
     public Transaction ifAbsent(String key) {
         return require(key, "if_none_match", "*");
     }

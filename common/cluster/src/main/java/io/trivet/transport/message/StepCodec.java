@@ -30,6 +30,9 @@ final class StepCodec {
     private static final int INSPECT = 1;
     private static final int DECIDE = 2;
     private static final int RESOLVE = 3;
+    private static final int MATCHES = 0;
+    private static final int HELD = 1;
+    private static final int HELD_WITH_NUMBER = 2;
     private static final int MIN_CONDITION_BYTES = 2;
 
     private StepCodec() {}
@@ -83,24 +86,36 @@ final class StepCodec {
     }
 
     private static void writeQuery(ByteWriter out, Query query) {
-        out.writeList(query.conditions(), (to, condition) -> {
-            to.writeBoolean(condition instanceof Condition.Held);
-            if (condition instanceof Condition.Held held) {
-                to.writeUuid(held.leaseId());
-            } else {
-                OperationCodec.writePrecondition(to, ((Condition.Matches) condition).precondition());
-            }
-        });
+        out.writeList(query.conditions(), StepCodec::writeCondition);
         out.writeVarint(query.maxValueBytes() + 1L);
     }
 
     private static Query readQuery(ByteReader in, Bytes key) {
-        List<Condition> conditions = in.readList(
-                MIN_CONDITION_BYTES,
-                from -> from.readBoolean()
-                        ? new Condition.Held(key, from.readUuid())
-                        : new Condition.Matches(key, OperationCodec.readPrecondition(from)));
+        List<Condition> conditions = in.readList(MIN_CONDITION_BYTES, from -> readCondition(from, key));
         return new Query(conditions, in.readVarint(Integer.MAX_VALUE) - 1);
+    }
+
+    private static void writeCondition(ByteWriter out, Condition condition) {
+        if (!(condition instanceof Condition.Held held)) {
+            out.writeByte(MATCHES);
+            OperationCodec.writePrecondition(out, ((Condition.Matches) condition).precondition());
+        } else if (held.fencingNumber() == Condition.Held.ANY_GRANT) {
+            out.writeByte(HELD);
+            out.writeUuid(held.leaseId());
+        } else {
+            out.writeByte(HELD_WITH_NUMBER);
+            out.writeUuid(held.leaseId());
+            out.writeVarint(held.fencingNumber());
+        }
+    }
+
+    private static Condition readCondition(ByteReader in, Bytes key) {
+        return switch (in.readByte()) {
+            case MATCHES -> new Condition.Matches(key, OperationCodec.readPrecondition(in));
+            case HELD -> new Condition.Held(key, in.readUuid());
+            case HELD_WITH_NUMBER -> new Condition.Held(key, in.readUuid(), in.readVarint());
+            default -> throw malformed("unknown condition of a transaction");
+        };
     }
 
     private static void writeVerdict(ByteWriter out, Verdict verdict) {

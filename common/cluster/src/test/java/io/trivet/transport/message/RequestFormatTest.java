@@ -64,6 +64,17 @@ final class RequestFormatTest {
         file.verify(RpcRequest.class);
     }
 
+    @Test
+    void requestsOfTheSecondClusterVersion() throws IOException {
+        SampleFile second = new SampleFile(2, "requests");
+        TransactionStep.Query query = new TransactionStep.Query(List.of(new Condition.Held(KEY, ID, 300)), 1_000);
+        second.add(
+                FORMAT,
+                "execute.inspect-grant",
+                execute(new TransactionStep.Inspect(query, true), Precondition.NONE, false));
+        second.verify();
+    }
+
     private void addNodeRequests() {
         add("ping", new RpcRequest.Ping());
         add("get-map", new RpcRequest.GetMap());

@@ -38,6 +38,7 @@ public final class RequestFingerprint {
             if (condition instanceof Condition.Matches matches) {
                 fingerprint.add(0).add(matches.precondition());
             } else if (condition instanceof Condition.Held held) {
+                // The fencing number is left out, because a retry at a node of release 1.0 must omit it.
                 fingerprint.add(1).add(Bytes.utf8(held.leaseId().toString()));
             }
         }
@@ -67,12 +68,25 @@ public final class RequestFingerprint {
             add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
         } else if (action instanceof Action.Touch touch) {
             add(4).add(touch.ttlMillis());
-        } else if (action instanceof Action.OnLock) {
-            add(5).add(Bytes.utf8(action.toString()));
+        } else if (action instanceof Action.OnLock onLock) {
+            add(5).add(Bytes.utf8(describe(onLock)));
         } else {
             add(6);
         }
         return this;
+    }
+
+    /** Stored rows contain hashes of these texts, so they must never change. */
+    private static String describe(Action.OnLock action) {
+        String lease = "[leaseId=" + action.leaseId();
+        if (action instanceof Action.Acquire acquire) {
+            return "Acquire" + lease + ", owner=" + acquire.owner() + ", permits=" + acquire.permits()
+                    + ", leaseMillis=" + acquire.leaseMillis() + ", waitMillis=" + acquire.waitMillis() + "]";
+        }
+        if (action instanceof Action.Abandon abandon) {
+            return "Abandon" + lease + ", fencingNumber=" + abandon.fencingNumber() + "]";
+        }
+        return (action instanceof Action.Renew ? "Renew" : "Release") + lease + "]";
     }
 
     private RequestFingerprint add(Precondition condition) {

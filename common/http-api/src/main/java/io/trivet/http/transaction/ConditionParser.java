@@ -16,7 +16,8 @@ import java.util.UUID;
 
 /** Parses one condition of a transaction. An instance collects the fields, which may come in any order. */
 final class ConditionParser {
-    private static final String FIELDS = "key, if_match, if_none_match, version, lock, lease and prefix";
+    private static final String FIELDS =
+            "key, if_match, if_none_match, version, lock, lease, fencing_number and prefix";
 
     private final JsonReader input;
     private final List<Precondition> tests = new ArrayList<>(1);
@@ -24,6 +25,7 @@ final class ConditionParser {
     private Optional<String> lock = Optional.empty();
     private Optional<UUID> lease = Optional.empty();
     private Optional<String> prefix = Optional.empty();
+    private long fencingNumber = Condition.Held.ANY_GRANT;
 
     private ConditionParser(JsonReader input) {
         this.input = input;
@@ -32,7 +34,10 @@ final class ConditionParser {
     static Condition read(JsonReader input) throws IOException {
         ConditionParser parser = new ConditionParser(input);
         input.object("A condition", parser::readField);
-        boolean isOnLock = parser.lock.isPresent() || parser.lease.isPresent() || parser.prefix.isPresent();
+        boolean isOnLock = parser.lock.isPresent()
+                || parser.lease.isPresent()
+                || parser.prefix.isPresent()
+                || parser.fencingNumber != Condition.Held.ANY_GRANT;
         return isOnLock ? parser.held() : parser.matches();
     }
 
@@ -43,6 +48,7 @@ final class ConditionParser {
             case "version" -> tests.add(atVersion(input.integer(name)));
             case "lock" -> lock = Optional.of(input.string(name));
             case "lease" -> lease = Optional.of(leaseId(input.string(name)));
+            case "fencing_number" -> fencingNumber = checkFencingNumber(input.integer(name));
             case "prefix" -> prefix = Optional.of(input.string(name));
             default -> throw input.unknownField(name, FIELDS);
         }
@@ -72,14 +78,23 @@ final class ConditionParser {
                         "'lease' must be the 'lease_id' that you got when you acquired the lock."));
     }
 
+    private static long checkFencingNumber(long number) {
+        if (number < 1) {
+            throw JsonReader.malformed("'fencing_number' must be the number that you got when you acquired the lock.");
+        }
+        return number;
+    }
+
     private Condition held() {
         if (key.isPresent() || !tests.isEmpty()) {
-            throw JsonReader.malformed("A condition on a lock accepts only 'lock', 'lease' and 'prefix'.");
+            throw JsonReader.malformed(
+                    "A condition on a lock accepts only 'lock', 'lease', 'fencing_number' and 'prefix'.");
         }
         if (lock.orElse("").isEmpty() || lease.isEmpty()) {
             throw JsonReader.malformed("A condition on a lock needs the lock's name in 'lock', and 'lease'.");
         }
-        return new Condition.Held(RequestFieldParser.key(LockParameters.prefix(prefix) + lock.get()), lease.get());
+        return new Condition.Held(
+                RequestFieldParser.key(LockParameters.prefix(prefix) + lock.get()), lease.get(), fencingNumber);
     }
 
     private Condition matches() {

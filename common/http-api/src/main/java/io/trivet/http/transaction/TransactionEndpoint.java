@@ -2,11 +2,14 @@ package io.trivet.http.transaction;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -16,6 +19,7 @@ import io.trivet.http.server.RequestAudit;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.RequestFieldParser;
@@ -37,6 +41,7 @@ public final class TransactionEndpoint implements Endpoint {
 
     private final KeyValueService service;
     private final Backend.Transactions transactions;
+    private final ClusterInfo cluster;
     private final JsonParserThread parser;
     private final TransactionMetrics metrics;
     private final HomeAdvice homes;
@@ -44,12 +49,13 @@ public final class TransactionEndpoint implements Endpoint {
 
     public TransactionEndpoint(
             KeyValueService service,
-            Backend.Transactions transactions,
+            Backend backend,
             JsonParserThread parser,
             TransactionMetrics metrics,
             HomeAdvice homes) {
         this.service = service;
-        this.transactions = transactions;
+        this.transactions = backend.transactions();
+        this.cluster = backend.cluster();
         this.parser = parser;
         this.metrics = metrics;
         this.homes = homes;
@@ -94,12 +100,20 @@ public final class TransactionEndpoint implements Endpoint {
                 .filter(text -> !operations.stream().allMatch(Item::isRead))
                 .map(RequestFieldParser::idempotencyKey);
         return new TransactionRequest(
-                parsed.conditions(),
+                parsed.conditions().stream().map(this::forClusterVersion).toList(),
                 operations,
                 maxValueBytes,
                 readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 Math.max(1, deadline - nowMillis()),
                 id);
+    }
+
+    /** Until the upgrade is finalized, a leader may be unable to read the fencing number. */
+    private Condition forClusterVersion(Condition condition) {
+        return condition instanceof Condition.Held held
+                        && ClusterLookup.requireMap(cluster).clusterVersion() < Release.SECOND_CLUSTER_VERSION
+                ? new Condition.Held(held.key(), held.leaseId())
+                : condition;
     }
 
     /** Turns errors into responses. A failed future would add a line for the whole request to the audit log. */

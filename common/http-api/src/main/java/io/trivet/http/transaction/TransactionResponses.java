@@ -121,10 +121,12 @@ final class TransactionResponses {
 
     private static String describeFailure(Condition condition) {
         String key = "the key '" + condition.key().text() + "'";
-        if (!(condition instanceof Condition.Matches matches)) {
-            return "the lease does not hold the lock in " + key;
+        if (condition instanceof Condition.Held held) {
+            boolean any = held.fencingNumber() == Condition.Held.ANY_GRANT;
+            return "the lease does not hold the lock in " + key
+                    + (any ? "" : " with the fencing number " + held.fencingNumber());
         }
-        Precondition test = matches.precondition();
+        Precondition test = ((Condition.Matches) condition).precondition();
         if (test.ifMatch() instanceof Match.Any) {
             return key + " does not exist";
         }

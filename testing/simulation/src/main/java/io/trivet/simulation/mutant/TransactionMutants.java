@@ -2,6 +2,7 @@ package io.trivet.simulation.mutant;
 
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
+import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 
 /** Bugs in transactions. The ids name the rules in docs/internals/transactions.md. */
@@ -116,6 +117,10 @@ final class TransactionMutants {
                     "T10: a new leader does not load the intents",
                     in("FailoverVerification")
                             .replace("stored -> learn(stored.key())", "stored -> Future.succeededFuture()")),
+            Mutant.of(
+                    "T11: a condition holds for a later grant of its lease",
+                    Scenario.DELAYED_ACQUISITION,
+                    in("IntentApplier").replace("held.fencingNumber() == granted", "true")),
             Mutant.of("B5: a backup drops all intents", in("CopiedIntents").replace("if (applies &&", "if (false &&")),
             Mutant.of("B5: a backup applies all intents", in("CopiedIntents").replace("if (applies &&", "if (")),
             Mutant.of(

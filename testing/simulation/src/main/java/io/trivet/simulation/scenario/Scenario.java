@@ -35,6 +35,7 @@ public enum Scenario {
     MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
     FORGOTTEN_PROMISE(Scenario::forgottenPromise),
     PURGED_FUTURE_ID(Scenario::purgedFutureId),
+    DELAYED_ACQUISITION(LockScenarios::delayedAcquisition),
     FEED_OF_REPLACED_LEADER(SiteScenarios::replacedLeader),
     SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),
     WRITE_UNDER_PREVIOUS_PLAN(SiteScenarios::writeUnderPreviousPlan),

@@ -22,8 +22,11 @@ import io.trivet.core.data.TransactionStep.Resolve;
 import io.trivet.core.data.TransactionStep.WriteIntent;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.lock.LockCodec;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -165,8 +168,9 @@ public final class IntentApplier {
 
     private Observed observe(Query query, RowStamp intent, Optional<WriteReply> reply) {
         KeyState state = batch.state();
+        Map<UUID, Long> grants = grants(query);
         int failed = IntStream.range(0, query.conditions().size())
-                .filter(index -> !holds(query.conditions().get(index), state))
+                .filter(index -> !holds(query.conditions().get(index), state, grants))
                 .findFirst()
                 .orElse(Observed.NO_FAILURE);
         int size = state.content().length();
@@ -176,15 +180,27 @@ public final class IntentApplier {
         return new Observed(state.fencingNumber(), failed, size, row, intent, reply);
     }
 
-    private boolean holds(Condition condition, KeyState state) {
+    /** Returns the fencing number of each holder. A query may have many conditions on one large lock. */
+    private Map<UUID, Long> grants(Query query) {
+        Map<UUID, Long> grants = new HashMap<>();
+        if (query.conditions().stream().anyMatch(Condition.Held.class::isInstance)) {
+            LockCodec.decode(batch.state().content())
+                    .ifPresent(lock -> lock.at(batch.wallClockMillis())
+                            .holders()
+                            .forEach(holder -> grants.putIfAbsent(holder.leaseId(), holder.fencingNumber())));
+        }
+        return grants;
+    }
+
+    private boolean holds(Condition condition, KeyState state, Map<UUID, Long> grants) {
         // A copy may show a lock that its home has long given to another holder.
         if (!batch.isAtHome()) {
             return false;
         }
         if (condition instanceof Condition.Held held) {
-            return LockCodec.decode(state.content())
-                    .flatMap(lock -> lock.at(batch.wallClockMillis()).holder(held.leaseId()))
-                    .isPresent();
+            Long granted = grants.get(held.leaseId());
+            return granted != null
+                    && (held.fencingNumber() == Condition.Held.ANY_GRANT || held.fencingNumber() == granted);
         }
         return ((Condition.Matches) condition).precondition().check(state).isEmpty();
     }
