@@ -35,8 +35,12 @@ final class ClusterFixture implements AutoCloseable {
      * @param logs the directory for diagnostics after a failure
      */
     ClusterFixture(int controllers, int workers, Path logs) throws IOException {
+        this(new LocalTestCluster(controllers, workers), logs);
+    }
+
+    ClusterFixture(LocalTestCluster cluster, Path logs) {
         this.logs = logs;
-        cluster = new LocalTestCluster(controllers, workers);
+        this.cluster = cluster;
         NodeRotation ports = new NodeRotation(cluster.nodes());
         bulkKeys = new BulkKeys(loop, http, ports, recorder);
         load = new SteadyLoad(loop, http, ports, recorder);

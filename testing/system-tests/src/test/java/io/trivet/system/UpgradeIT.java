@@ -1,11 +1,12 @@
 package io.trivet.system;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
+import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.simulation.mutant.NextRelease;
 import io.trivet.system.cluster.Installation;
@@ -30,19 +31,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/how-to/upgrade.md under a load that never retries: upgrade, go back, upgrade again and finalize. */
+/**
+ * Follows docs/how-to/upgrade.md under a load that never retries: upgrade, go back, upgrade again and finalize. The
+ * long form leads from the last release to this build. The short form leads from this build to the {@link NextRelease}.
+ */
 class UpgradeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int NEXT_VERSION = Release.OWN.highest() + (TestRun.LONG ? 0 : 1);
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;
     private UnretriedLoad load;
+    private Installation previous;
     private Installation next;
 
     @BeforeEach
     void open() throws IOException {
-        fixture = new ClusterFixture(1, 3, Path.of("target", "upgrade-logs"));
-        cluster = fixture.cluster();
+        previous = TestRun.LONG ? Installation.released() : Installation.CURRENT;
+        cluster = new LocalTestCluster(1, 3, previous.launcher(), false, TlsMode.OFF);
+        fixture = new ClusterFixture(cluster, Path.of("target", "upgrade-logs"));
         load = new UnretriedLoad(fixture.loop(), HttpAccess.PLAIN);
         if (!TestRun.LONG) {
             LocalCliDriver.addSettings(cluster.data(), JsonObject.of("c1", JsonObject.of("PARTITIONS", 16)));
@@ -58,19 +65,28 @@ class UpgradeIT {
     void noRequestFails(@TempDir Path directory) throws IOException {
         fixture.run(() -> {
             fixture.start("Starting a new cluster in " + cluster.location());
-            next = Installation.next(directory);
+            next = TestRun.LONG ? Installation.CURRENT : Installation.next(directory);
             fixture.writeThroughEveryNode();
             cluster.nodes().forEach(load::start);
 
             List<String> all = List.of("w1", "c1", "w2", "w3");
             List<String> trial = TestRun.LONG ? all : List.of("w1");
             trial.forEach(node -> install(next, node));
-            trial.forEach(node -> install(Installation.CURRENT, node));
+            trial.forEach(node -> install(previous, node));
             install(next, "w1");
             assertFails("These nodes still run an older release: w2", () -> trivet("upgrade", "finalize"));
+            if (TestRun.LONG) {
+                writeUnderLock(next, "w1", "");
+                writeUnderLock(next, "w2", "");
+                writeUnderLock(previous, "w1", "");
+            }
             all.stream().skip(1).forEach(node -> install(next, node));
 
             finalizeUpgrade();
+            if (TestRun.LONG) {
+                writeUnderLock(previous, "w1", "");
+                assertFails("exited with code 4", () -> writeUnderLock(next, "w1", "0"));
+            }
             refusePreviousRelease("w2");
             refusePreviousRelease("c1");
 
@@ -81,12 +97,18 @@ class UpgradeIT {
         });
     }
 
+    /** @param wrongDigit is appended to the fencing number */
+    private void writeUnderLock(Installation client, String node, String wrongDigit) {
+        String write = "\"$0\" txn if-held \"$TRIVET_LEASE\"" + wrongDigit + " put guarded 1";
+        client.trivet(cluster.node(node), "lock", "upgrade", "--", "sh", "-c", write, client.command());
+    }
+
     private void install(Installation release, String name) {
         NodeUnderTest node = leave(name);
         release.restart(cluster, name);
         load.start(node);
         load.awaitServed();
-        fixture.log("%s runs %s.", name, release == next ? "the next release" : "this release");
+        fixture.log("%s runs %s.", name, release == next ? "the next release" : "the previous release");
     }
 
     /** The node's clients stop first, as a load balancer would make them. A 409 asks the operator to try again. */
@@ -113,22 +135,23 @@ class UpgradeIT {
                 TIMEOUT,
                 () -> Optional.of(trivet("upgrade"))
                         .filter(status -> !status.contains("run 'trivet upgrade finalize'")));
-        assertEquals(0, rowsInNewTable("w2"));
+        assertTrue(TestRun.LONG || rowsInNewTable("w2") == 0);
         fixture.log("%s", trivet("upgrade"));
         trivet("upgrade", "finalize");
         TimedWait.until(
                 "waiting for the new table",
                 TIMEOUT,
-                () -> Optional.of("It is empty.").filter(empty -> rowsInNewTable("w2") == 0));
-        assertTrue(trivet("upgrade").contains("The cluster has version 3."));
+                () -> Optional.of("It is empty.").filter(empty -> !TestRun.LONG && rowsInNewTable("w2") == 0));
+        assertTrue(trivet("upgrade").contains("The cluster has version " + NEXT_VERSION + "."));
         load.awaitServed();
     }
 
     /** A worker finds the cluster version in its database, and a controller in the first heartbeat. */
     private void refusePreviousRelease(String name) {
         NodeUnderTest node = leave(name);
-        assertFails("", () -> Installation.CURRENT.restart(cluster, name));
-        String reason = " (cluster versions 1 to 2), but the cluster has version 3 and runs Trivet " + NextRelease.NAME;
+        assertFails("", () -> previous.restart(cluster, name));
+        String reason = (NEXT_VERSION - 1) + "), but the cluster has version " + NEXT_VERSION + " and runs Trivet "
+                + (TestRun.LONG ? "" : NextRelease.NAME);
         awaitLog(name, "Exiting with code 3: this node runs Trivet", reason);
         awaitLog("w1", "Refusing a node: " + name + " runs Trivet", reason);
         next.restart(cluster, name);
@@ -164,7 +187,7 @@ class UpgradeIT {
 
     /** The previous release's command line must be able to manage the upgrade. */
     private String trivet(String... arguments) {
-        return Installation.CURRENT.trivet(cluster.node("w3"), arguments);
+        return previous.trivet(cluster.node("w3"), arguments);
     }
 
     private static void assertFails(String text, Executable command) {

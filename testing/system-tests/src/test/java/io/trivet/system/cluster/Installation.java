@@ -18,6 +18,31 @@ public record Installation(Path directory) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+    /** Release 1.0.0. */
+    private static final String RELEASED_COMMIT = "07c4b4d8";
+
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
+
+    /** Builds the last release from the history of this repository, unless an earlier run has built it. */
+    public static Installation released() throws IOException {
+        Path tree = Path.of("target", "release-" + RELEASED_COMMIT).toAbsolutePath();
+        if (!Files.exists(tree.resolve("built"))) {
+            String build = """
+                    set -e; git -C "$1" archive -o "$3/sources.tar" "$2"; cd "$3"; tar -xf sources.tar
+                    ./mvnw -B -q -pl deploy/distribution -am package -Dmaven.test.skip; touch built""";
+            new HostShell(Map.of(), BUILD_TIMEOUT)
+                    .run(
+                            "sh",
+                            "-c",
+                            build,
+                            "-",
+                            TestRun.ROOT.toString(),
+                            RELEASED_COMMIT,
+                            Files.createDirectories(tree).toString());
+        }
+        return new Installation(tree.resolve(TestRun.ROOT.relativize(TestRun.INSTALLATION)));
+    }
+
     /** Turns a copy of the current build into the {@link NextRelease}. Call this after a cluster has started. */
     public static Installation next(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(CURRENT.directory)) {
@@ -39,7 +64,7 @@ public record Installation(Path directory) {
     /** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
     public void restart(LocalTestCluster cluster, String node) {
         ProcessFaults.process(cluster.data().resolve(node)).ifPresent(process -> process.stop(TIMEOUT));
-        new LocalCliDriver(List.of(command(), "local"), cluster.data()).run("start", node);
+        new LocalCliDriver(launcher(), cluster.data()).run("start", node);
     }
 
     /** Runs {@code trivet} against this node, and fails with its output unless it succeeds. */
@@ -48,7 +73,11 @@ public record Installation(Path directory) {
                 .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList());
     }
 
-    private String command() {
+    public List<String> launcher() {
+        return List.of(command(), "local");
+    }
+
+    public String command() {
         return directory.resolve("bin/trivet").toString();
     }
 }
