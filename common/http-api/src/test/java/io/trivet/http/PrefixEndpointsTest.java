@@ -1,10 +1,12 @@
 package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -46,6 +48,25 @@ class PrefixEndpointsTest {
 
         assertEquals(JsonObject.of("deleted", 10_500 - first.getInteger("deleted")), rest);
         assertEquals(1, SERVER.get("/v1/count").json().getInteger("count"));
+    }
+
+    /** The workers never answer, so each deletion removes only the keys that it starts with. */
+    @Test
+    void parallelDeletionsShareOneLimit() {
+        SERVER.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY;
+        List<RawHttpClient> clients = IntStream.rangeClosed(1, 8)
+                .mapToObj(i -> SERVER.connect()
+                        .send("DELETE /v1/kv?timeout=1s&prefix=a/" + i + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
+                .toList();
+        for (RawHttpClient client : clients) {
+            try (client) {
+                client.read().is(504);
+            }
+        }
+        long deleted = SERVER.workers.states.values().stream()
+                .filter(state -> !state.isPresent())
+                .count();
+        assertTrue(deleted > 0 && deleted < 8 * 32, deleted + " keys");
     }
 
     @Test

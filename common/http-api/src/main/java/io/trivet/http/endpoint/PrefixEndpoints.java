@@ -32,11 +32,15 @@ public final class PrefixEndpoints {
     private static final int PAGE_KEYS = 1_000;
     private static final int KEYS_AT_A_TIME = 32;
 
+    /** The deletions of one event loop share this number, because the request limit counts each as one operation. */
+    private static final int ALL_KEYS_AT_A_TIME = 64;
+
     /** The {@link Caller} remembers each key that it has checked. */
     private static final int MAX_DELETED_KEYS = 10_000;
 
     private final KeyValueService service;
     private final Scheduler scheduler;
+    private int deletions;
 
     public PrefixEndpoints(KeyValueService service, Scheduler scheduler) {
         this.service = service;
@@ -58,11 +62,16 @@ public final class PrefixEndpoints {
                         "'prefix' is required, and must not be empty. Nothing was changed.")));
         request.caller().require(prefix, new Action.Delete());
         Walk walk = new Walk(request, prefix, MAX_DELETED_KEYS);
-        return walk.run("deleted", walk::delete).recover(cause -> {
-            request.audit().ifPresent(audit -> audit.describeWrite(prefix, new Action.Delete(), Optional.empty()));
-            boolean incomplete = walk.mayHaveDeleted && cause instanceof ProblemException;
-            return Future.failedFuture(incomplete ? incomplete((ProblemException) cause) : cause);
-        });
+        deletions++;
+        return Future.succeededFuture()
+                .compose(now -> walk.run("deleted", walk::delete))
+                .andThen(done -> deletions--)
+                .recover(cause -> {
+                    request.audit()
+                            .ifPresent(audit -> audit.describeWrite(prefix, new Action.Delete(), Optional.empty()));
+                    boolean incomplete = walk.mayHaveDeleted && cause instanceof ProblemException;
+                    return Future.failedFuture(incomplete ? incomplete((ProblemException) cause) : cause);
+                });
     }
 
     private static ProblemException incomplete(ProblemException cause) {
@@ -142,7 +151,9 @@ public final class PrefixEndpoints {
                         });
             }
             List<Future<Boolean>> started = new ArrayList<>();
-            while (!listed.isEmpty() && started.size() < KEYS_AT_A_TIME) {
+            while (!listed.isEmpty()
+                    && started.size() < KEYS_AT_A_TIME
+                    && started.size() * deletions < ALL_KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
                 started.add(action.apply(listed.remove()).onSuccess(counts -> counted += counts ? 1 : 0));
                 visited++;
