@@ -4,10 +4,14 @@ import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.KeyState;
 import io.trivet.core.lock.LockCodec;
+import io.trivet.core.lock.LockState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +53,35 @@ class LockEndpointsTest {
         SERVER.get("/v1/kv/locks/a/b").is(404);
         assertTrue(fencingNumber(SERVER.post(LOCK).is(200).json()) > fencingNumber(lease));
         SERVER.delete(of(lease)).problem(404, "no-such-lease");
+    }
+
+    @Test
+    void aPageOfLargeLocksEndsEarly() {
+        List<LockState.Waiter> waiters = IntStream.range(0, 2_000)
+                .mapToObj(i -> new LockState.Waiter(new UUID(0, i), "", 1, 1L << 50))
+                .toList();
+        byte[] lock = ((KeyState.Content.Value) LockCodec.encode(new LockState(List.of(), waiters)))
+                .bytes()
+                .array();
+        for (String name : List.of("a", "b")) {
+            String head = "PUT /v1/kv/locks/" + name + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: "
+                    + LockCodec.MEDIA_TYPE;
+            try (RawHttpClient client = SERVER.connect()) {
+                client.send(head + "\r\nContent-Length: " + lock.length + "\r\n\r\n")
+                        .send(lock)
+                        .read()
+                        .is(201);
+            }
+        }
+
+        JsonObject first = SERVER.get("/v1/locks").json();
+        assertEquals(1, first.getJsonArray("locks").size());
+        assertEquals(
+                1,
+                SERVER.get("/v1/locks?after=" + first.getString("next"))
+                        .json()
+                        .getJsonArray("locks")
+                        .size());
     }
 
     @Test

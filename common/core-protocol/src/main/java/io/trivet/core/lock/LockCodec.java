@@ -18,7 +18,8 @@ public final class LockCodec {
     /** A lock of another format counts as an ordinary value, so no operation on locks changes it. */
     private static final int FORMAT = 1;
 
-    private static final int MAX_BYTES = 128 << 10;
+    public static final int MAX_BYTES = 128 << 10;
+
     private static final int MIN_ENTRY_BYTES = 19;
 
     /** An upper bound for a holder without its owner. A waiter counts the same, so that it can always become one. */
@@ -31,7 +32,7 @@ public final class LockCodec {
         if (!(content instanceof KeyState.Content.Value value)) {
             return Optional.of(LockState.FREE);
         }
-        if (!value.mediaType().equals(MEDIA_TYPE) || value.length() > MAX_BYTES) {
+        if (bytesToDecode(value) == 0) {
             return Optional.empty();
         }
         try {
@@ -41,10 +42,22 @@ public final class LockCodec {
                     in.readList(MIN_ENTRY_BYTES, LockCodec::readHolder),
                     in.readList(MIN_ENTRY_BYTES, LockCodec::readWaiter));
             in.requireEnd();
-            return Optional.of(lock);
+            // No acquisition exceeds these limits, and a forged lock must not cost more than a real one.
+            int entries = lock.holders().size() + lock.waiters().size();
+            boolean possible = lock.holders().size() <= OnLock.MAX_PERMITS && entries <= MAX_BYTES / MAX_ENTRY_BYTES;
+            return possible ? Optional.of(lock) : Optional.empty();
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the bytes that {@link #decode} would have to read. */
+    public static int bytesToDecode(KeyState.Content content) {
+        return content instanceof KeyState.Content.Value value
+                        && value.length() <= MAX_BYTES
+                        && value.mediaType().equals(MEDIA_TYPE)
+                ? value.length()
+                : 0;
     }
 
     public static KeyState.Content encode(LockState lock) {

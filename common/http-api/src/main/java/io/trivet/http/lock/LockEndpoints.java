@@ -108,7 +108,10 @@ public final class LockEndpoints {
         String prefix = LockParameters.prefix(request);
         ListParameters page = ListParameters.of(request.query(), 100, 1_000);
         ListParameters withValues = new ListParameters(page.after(), page.limit(), true);
-        return service.list(request.caller(), Bytes.utf8(prefix), withValues, service.timeoutMillis(request))
+        // The JSON of a whole page of large locks would block the event loop.
+        int pageBytes =
+                Math.min(LockCodec.MAX_BYTES / 2, service.settings().sizes().page());
+        return service.list(request.caller(), Bytes.utf8(prefix), withValues, pageBytes, service.timeoutMillis(request))
                 .map(found -> {
                     JsonArray locks = new JsonArray();
                     long now = service.wallClock();

@@ -156,8 +156,12 @@ public final class KeyValueService {
     }
 
     public Future<ResultPage> list(Caller caller, Bytes prefix, ListParameters parameters, long timeoutMillis) {
+        return list(caller, prefix, parameters, settings.sizes().page(), timeoutMillis);
+    }
+
+    public Future<ResultPage> list(
+            Caller caller, Bytes prefix, ListParameters parameters, int pageBytes, long timeoutMillis) {
         caller.requireList(prefix);
-        int pageBytes = settings.sizes().page();
         return backend.listing()
                 .page(parameters.query(prefix, pageBytes, timeoutMillis))
                 .map(page -> ResultPage.of(page, pageBytes))

@@ -36,7 +36,7 @@ export function locks(root, isShown) {
     try {
       const page = await json(`/v1/locks?${new URLSearchParams({ prefix, limit: MAX_LOCKS })}`);
       table(list, HEADINGS, page.locks.flatMap(rows));
-      setText(note, page.next !== undefined ? `These are the locks among the first ${MAX_LOCKS} keys. "trivet locks" lists all.`
+      setText(note, page.next !== undefined ? 'There are more locks. "trivet locks" lists all.'
         : page.locks.length === 0 ? "Nobody holds a lock. Try: trivet lock nightly -- sleep 30" : "");
     } catch (failure) {
       show(list);

@@ -49,7 +49,8 @@ final class KeyBatch {
             return;
         }
         writes.expireIfDue();
-        apply(waiting.take(maxWrites));
+        apply(waiting.take(Math.min(
+                maxWrites, LargeLockThrottle.maxOperations(writes.state().content()))));
         stateForReads = writes.state();
         while (waiting.hasClaims() && intent().isEmpty()) {
             apply(List.of(waiting.takeOldestClaim()));

@@ -155,7 +155,8 @@ final class KeyQueue {
             leader.watermark();
         }
         return ensureKnown()
-                .compose(known -> leader.watermark())
+                .compose(known -> leader.lane().largeLocks().turn(chosenRow.row()))
+                .compose(turn -> ended ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED) : leader.watermark())
                 .compose(this::applyBatch)
                 .onFailure(cause -> leader.resign("a write batch failed: " + cause.getMessage()));
     }

@@ -9,6 +9,7 @@ public final class SharedLeaderResources {
     private final ScanThrottle syncThrottle;
     private final ScanThrottle scanThrottle;
     private final KeyCacheBudget cacheBudget;
+    private final LargeLockThrottle largeLocks;
     private long operations;
     private long nextScrubMillis;
 
@@ -18,6 +19,7 @@ public final class SharedLeaderResources {
         this.syncThrottle = new ScanThrottle(env.scheduler(), () -> operations);
         this.scanThrottle = new ScanThrottle(env.scheduler(), () -> operations);
         this.cacheBudget = new KeyCacheBudget(env.settings().limits());
+        this.largeLocks = new LargeLockThrottle(env.scheduler());
     }
 
     ReplicaEnvironment env() {
@@ -48,6 +50,10 @@ public final class SharedLeaderResources {
 
     ScanThrottle scanThrottle() {
         return scanThrottle;
+    }
+
+    LargeLockThrottle largeLocks() {
+        return largeLocks;
     }
 
     KeyCacheBudget cacheBudget() {
