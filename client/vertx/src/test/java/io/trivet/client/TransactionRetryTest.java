@@ -104,6 +104,19 @@ class TransactionRetryTest extends ScriptedClientFixture {
     }
 
     @Test
+    void anUnknownOutcomeLeavesOutTheVerdictOnOneAttempt() {
+        JsonObject refusal = ScriptedNode.problemJson(503, "unavailable")
+                .put("detail", "No quorum. Nothing was changed by this request. Retry it.");
+        options.setTimeout(Duration.ofMillis(400));
+        ScriptedNode node = node(ScriptedNode.status(503, refusal.encode()));
+        Transaction transaction = transaction(node);
+        WriteOptions sentBefore = new WriteOptions().setIdempotencyKey(UUID.randomUUID());
+        awaitThat(() -> assertThrows(OutcomeUnknownException.class, transaction.commit(sentBefore)::await)
+                .getMessage()
+                .endsWith(node.url() + " (No quorum.)."));
+    }
+
+    @Test
     void aFailedConditionEndsTheDoubt() {
         JsonObject declined = ScriptedNode.problemJson(412, "precondition-failed")
                 .put("failed_condition", 1)

@@ -3,12 +3,16 @@ package io.trivet.client.impl;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TrivetException;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Holds the idempotency key of an operation, and knows whether any attempt may have been applied. Once an attempt is in
  * doubt, the key must stay the same, and only the leader's answer makes the outcome known.
  */
 final class WriteCertainty {
+    /** A node's verdict and advice hold only for one attempt. {@link FailedAttempts} puts them in parentheses. */
+    private static final Pattern VERDICT = Pattern.compile(" Nothing was changed[^)]*");
+
     private final boolean write;
     private final boolean keyed;
     private UUID key;
@@ -72,9 +76,10 @@ final class WriteCertainty {
         String advice = keyed
                 ? "the write may have been applied, or may still be. Read the data to check."
                 : "the command may have taken effect. You can safely repeat it.";
+        String reason = VERDICT.matcher(problem.detail()).replaceAll("");
         return new OutcomeUnknownException(
                 problem.type(),
-                "Outcome unknown: " + advice + " The retries ended with: " + problem.detail(),
+                "Outcome unknown: " + advice + " The retries ended with: " + reason,
                 problem.fields().getMap(),
                 key);
     }
