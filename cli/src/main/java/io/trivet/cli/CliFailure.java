@@ -57,6 +57,10 @@ final class CliFailure extends RuntimeException {
             default -> NOT_DONE;
         };
         String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";
+        if (failure.getMessage().contains("Use https://")) {
+            hint = " Add --url https://HOST:PORT --cacert ca.crt --token-file FILE. 'trivet init' has written ca.crt"
+                    + " and admin.token to its directory, and each host has /etc/trivet/ca.crt.";
+        }
         String message =
                 failure.type().equals("unreachable") ? withOwnOptions(failure.getMessage()) : failure.getMessage();
         return new CliFailure(code, message + hint);
