@@ -93,7 +93,7 @@ public record ClusterDirectory(Path path) {
                         + ". Start one with 'up', or select another directory with --data."));
     }
 
-    /** Returns the settings that the user adds. An object under a node's name applies only to that node. */
+    /** Returns the user's settings: those at the top that the node's role has, and those under the node's name. */
     JsonObject extraSettings(NodeSpec node) {
         Path file = settingsFile();
         try {
@@ -101,6 +101,7 @@ public record ClusterDirectory(Path path) {
             JsonObject shared = new JsonObject();
             all.stream()
                     .filter(entry -> !(entry.getValue() instanceof JsonObject))
+                    .filter(entry -> !NodeSpec.isOnlyForOtherRole(entry.getKey(), node.isWorker()))
                     .forEach(entry -> shared.put(entry.getKey(), entry.getValue()));
             return all.getValue(node.name()) instanceof JsonObject own ? shared.mergeIn(own) : shared;
         } catch (IOException | DecodeException e) {

@@ -1,6 +1,9 @@
 package io.trivet.local;
 
+import io.trivet.controller.ControllerVerticle;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.settings.SettingGroup;
+import io.trivet.worker.WorkerVerticle;
 import java.util.List;
 
 /** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
@@ -44,5 +47,17 @@ record NodeSpec(Role role, int number, int httpPort, boolean https) {
 
     String url() {
         return LocalPorts.url(https, httpPort);
+    }
+
+    /** Returns false for an unknown setting, so that the node reports it. */
+    static boolean isOnlyForOtherRole(String setting, boolean isWorker) {
+        return isKnown(setting, !isWorker) && !isKnown(setting, isWorker);
+    }
+
+    private static boolean isKnown(String setting, boolean byWorker) {
+        List<SettingGroup> groups = byWorker ? WorkerVerticle.settings() : ControllerVerticle.settings();
+        return groups.stream()
+                .flatMap(group -> group.settings().stream())
+                .anyMatch(known -> known.name().equals(setting));
     }
 }

@@ -1,11 +1,7 @@
 package io.trivet.local;
 
-import io.trivet.controller.ControllerVerticle;
 import io.trivet.local.tools.LocalPorts;
-import io.trivet.settings.SettingGroup;
-import io.trivet.worker.WorkerVerticle;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +43,7 @@ record TestKitSpec(int workers, int controllers, boolean realistic, boolean secu
     /** Differs between two single workers if the controller would bootstrap their databases differently. */
     String bootstrapId() {
         Map<String, Object> relevant = new TreeMap<>(settings.getMap());
-        relevant.keySet().removeIf(name -> !isOnlyForOtherRole(name, true));
+        relevant.keySet().removeIf(name -> !NodeSpec.isOnlyForOtherRole(name, true));
         return Integer.toHexString(Objects.hash(realistic, relevant.toString()));
     }
 
@@ -68,20 +64,8 @@ record TestKitSpec(int workers, int controllers, boolean realistic, boolean secu
             json.put("PARTITIONS", FEW_PARTITIONS);
         }
         settings.stream()
-                .filter(setting -> !isOnlyForOtherRole(setting.getKey(), node.isWorker()))
+                .filter(setting -> !NodeSpec.isOnlyForOtherRole(setting.getKey(), node.isWorker()))
                 .forEach(setting -> json.put(setting.getKey(), setting.getValue()));
         return json;
-    }
-
-    /** Returns false for an unknown name, so that the node reports it. */
-    private static boolean isOnlyForOtherRole(String name, boolean isWorker) {
-        return isKnown(name, !isWorker) && !isKnown(name, isWorker);
-    }
-
-    private static boolean isKnown(String name, boolean byWorker) {
-        List<SettingGroup> groups = byWorker ? WorkerVerticle.settings() : ControllerVerticle.settings();
-        return groups.stream()
-                .flatMap(group -> group.settings().stream())
-                .anyMatch(setting -> setting.name().equals(name));
     }
 }

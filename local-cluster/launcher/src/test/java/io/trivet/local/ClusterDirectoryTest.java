@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +33,20 @@ class ClusterDirectoryTest {
     void ignoresAnEmptyPidFile() throws IOException {
         Files.createFile(BackgroundLauncher.pidFile(directory));
         assertEquals(Optional.empty(), BackgroundLauncher.find(directory, "mark"));
+    }
+
+    /** An unknown setting reaches every node, which then reports it. */
+    @Test
+    void givesEachNodeTheSettingsOfItsRole() throws IOException {
+        ClusterDirectory cluster = ClusterDirectory.at(directory);
+        Files.writeString(
+                cluster.settingsFile(), "{\"WATCH_VALUE_SIZE\": 1, \"PARTITIONS\": 2, \"ZONE\": 3, \"X\": 4}");
+        assertEquals(
+                List.of(Set.of("PARTITIONS", "ZONE", "X"), Set.of("WATCH_VALUE_SIZE", "ZONE", "X")),
+                new ClusterSpec(1, 1, 8000)
+                        .nodes().stream()
+                                .map(node -> cluster.extraSettings(node).fieldNames())
+                                .toList());
     }
 
     @Test
