@@ -47,6 +47,9 @@ public final class GatewayServer {
     /** The number of lanes of a controller. */
     public static final int NO_LANES = 0;
 
+    /** The reason why a node that has left is not ready. Only a restart ends that state. */
+    public static final String HAS_LEFT = "this node is shutting down";
+
     /** Tells apart the nodes of one process that listen on any free port. */
     private static final AtomicInteger FREE_PORT_IDS = new AtomicInteger();
 
@@ -108,8 +111,7 @@ public final class GatewayServer {
         mainLoop.followCluster(Runnable::run);
         doctor.includeSites(mainLoop.backend());
         startWarmUp();
-        health.addReadinessCheck(
-                "shutdown", () -> leaving ? Optional.of("this node is shutting down") : Optional.empty());
+        health.addReadinessCheck("shutdown", () -> leaving ? Optional.of(HAS_LEFT) : Optional.empty());
         ServerMetrics.register(metrics, shared.loops(), membership, endpoint);
         ServerMetrics.registerPartitions(metrics, shared.cluster());
         ServerMetrics.registerRelease(metrics, membership.maps());

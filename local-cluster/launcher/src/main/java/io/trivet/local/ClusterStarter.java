@@ -4,6 +4,8 @@ import io.trivet.local.ManagedProcess.Status;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
+import io.trivet.postgres.ProcessControl;
+import io.trivet.server.GatewayServer;
 import io.trivet.worker.WorkerExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,6 +72,15 @@ final class ClusterStarter {
         awaitReady(processes);
     }
 
+    /** Ends the states in which a running process never becomes ready: it is paused, or it has left the cluster. */
+    void prepare(ManagedProcess process) {
+        cluster.postgresOf(process.name()).ifPresent(this::prepare);
+        process.osProcess().filter(ProcessControl::isPaused).ifPresent(ProcessControl::unpause);
+        if (process.status().detail().contains(GatewayServer.HAS_LEFT)) {
+            process.stop();
+        }
+    }
+
     void startWithoutWaiting(List<ManagedProcess> processes) {
         endLineOnFailure(() -> processes.forEach(this::start));
     }
@@ -126,15 +137,21 @@ final class ClusterStarter {
         Map<ManagedProcess, Status> pending = new LinkedHashMap<>();
         processes.forEach(process -> pending.put(process, Status.DOWN));
         long startNanos = System.nanoTime();
-        while (!pending.isEmpty()) {
+        boolean explained = false;
+        while (true) {
             pending.replaceAll((process, previous) -> poll(process, mayExit));
             pending.values().removeIf(status -> status.isReady() || status.isDown());
-            if (System.nanoTime() - startNanos > READY_TIMEOUT.toNanos()) {
-                throw new UserError(timeoutMessage(pending));
+            long waitedNanos = System.nanoTime() - startNanos;
+            if (pending.isEmpty()) {
+                return;
+            } else if (waitedNanos > READY_TIMEOUT.toNanos()) {
+                throw new UserError("Not ready after " + READY_TIMEOUT.toSeconds() + " s:" + describe(pending));
+            } else if (!explained && waitedNanos > SLOW_START_NOTICE.toNanos()) {
+                // A worker may need other workers, which only the user can start.
+                explained = true;
+                terminal.println("\nWaiting up to " + READY_TIMEOUT.toSeconds() + " s for:" + describe(pending));
             }
-            if (!pending.isEmpty()) {
-                cancellation.sleep(POLL_INTERVAL);
-            }
+            cancellation.sleep(POLL_INTERVAL);
         }
     }
 
@@ -150,10 +167,10 @@ final class ClusterStarter {
         return status;
     }
 
-    private static String timeoutMessage(Map<ManagedProcess, Status> pending) {
-        StringBuilder text = new StringBuilder("Not ready after " + READY_TIMEOUT.toSeconds() + " s:");
-        pending.forEach((process, status) ->
-                text.append("\n  %s: %s; see %s".formatted(process.name(), status.detail(), process.log())));
+    private static String describe(Map<ManagedProcess, Status> pending) {
+        StringBuilder text = new StringBuilder();
+        pending.forEach((process, status) -> text.append("\n  %s: %s; see %s"
+                .formatted(process.name(), status.equals(Status.PAUSED) ? "paused" : status.detail(), process.log())));
         return text.toString();
     }
 

@@ -73,7 +73,10 @@ final class ProcessCommands {
         }
     }
 
-    @Command(name = "start", customSynopsis = "start NAME...", description = "Starts killed processes again.")
+    @Command(
+            name = "start",
+            customSynopsis = "start NAME...",
+            description = "Starts processes that were killed or paused, or that have left.")
     static final class Start extends OnProcesses {
 
         @Override
@@ -93,6 +96,7 @@ final class ProcessCommands {
                     directory.writeSpec(directory.readSpec().withRaisedReplicas());
                 }
                 terminal.print("Starting:");
+                processes.forEach(starter::prepare);
                 starter.startWithoutWaiting(processes);
             });
             // Wait without the lock, because the user may have to start the workers that confirm a database.

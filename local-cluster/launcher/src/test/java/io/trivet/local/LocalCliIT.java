@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.local.tools.HttpAccess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class LocalCliIT {
     }
 
     @Test
-    void pausesKillsAndStartsSingleProcesses() {
+    void pausesKillsAndStartsSingleProcesses() throws IOException {
         assertEquals(0, cli.up("-d"), cli.takeOutput());
         assertResult(0, "Killed w1", cli.run("kill", "w1"));
         assertResult(1, "w1 is not running", cli.run("pause", "w1"));
@@ -91,6 +92,11 @@ class LocalCliIT {
         assertResult(0, "Killed pg1", cli.run("kill", "pg1"));
         assertResult(0, " pg1 w1", cli.run("start", "w1"));
         assertResult(0, "c1   ready", cli.run("status"));
+        assertEquals(
+                503, HttpAccess.PLAIN.open(cli.port + 1, "/v1/leave", 30_000).getResponseCode());
+        assertResult(0, "Paused pg1", cli.run("pause", "w1", "pg1"));
+        assertResult(0, "Ready.", cli.run("start", "w1"));
+        assertResult(0, "pg1  ready", cli.run("status"));
         assertResult(2, "Unknown name 'w3'. This cluster has c1, w1, pg1, w2, pg2", cli.run("kill", "w3"));
         assertEquals(0, cli.run("pause", "w1", "pg1", "c1"), cli.takeOutput());
         assertResult(0, "Stopped the cluster.", cli.run("down"));

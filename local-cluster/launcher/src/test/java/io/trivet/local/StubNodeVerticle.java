@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.server.GatewayServer;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.worker.WorkerExit;
 import io.vertx.core.Future;
@@ -9,6 +10,8 @@ import java.util.List;
 
 /** Stands in for a worker or controller. It only reports its readiness and its settings. */
 public class StubNodeVerticle extends VerticleBase {
+    private boolean hasLeft;
+
     @Override
     public Future<?> start() {
         return vertx.createHttpServer()
@@ -17,6 +20,11 @@ public class StubNodeVerticle extends VerticleBase {
     }
 
     void answer(HttpServerRequest request) {
+        hasLeft |= request.path().equals("/v1/leave");
+        if (hasLeft) {
+            request.response().setStatusCode(503).end(GatewayServer.HAS_LEFT);
+            return;
+        }
         request.response()
                 .setStatusCode(status())
                 .end(request.path().equals("/settings") ? config().encode() : "stub response");
