@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.local.AddWorkerCommands.Add;
 import io.trivet.local.ClusterCommands.Up;
 import io.trivet.local.ProcessCommands.Kill;
@@ -13,11 +14,14 @@ import io.trivet.local.ProcessCommands.Psql;
 import io.trivet.local.tools.UserError;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LocalCommandLineTest {
     private static LocalCommand parse(String... arguments) {
@@ -128,6 +132,26 @@ class LocalCommandLineTest {
         assertTrue(replace.startsWith("Usage: my%dir/local replace WORKER [-d]"), replace);
         assertEquals(replace, help("replace", "--help"));
         assertEquals(replace, help("--data=x", "help", "replace"));
+    }
+
+    @Test
+    void theScriptHasTheSameHelpWithoutABuild(@TempDir Path checkout) throws Exception {
+        Files.createDirectories(checkout.resolve("deploy/distribution"));
+        for (String file : List.of("local", "distribution/from-source.sh", "distribution/local-help.txt")) {
+            Files.copy(TestRun.ROOT.resolve("deploy/" + file), checkout.resolve("deploy/" + file));
+        }
+        String expected = LocalCli.runCaptured("deploy/local", List.of("help"))
+                .output()
+                .replaceFirst("(?s)(directory\\.\\s+Default:).*?(\n +--site=)", "$1 ~/.local/share/trivet$2");
+        for (String arguments : List.of("help", "--data x up --help")) {
+            Process script = new ProcessBuilder("bash", "-c", "bash deploy/local " + arguments)
+                    .directory(checkout.toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            String printed = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertEquals(expected, printed.strip(), "Update deploy/distribution/local-help.txt.");
+            assertEquals(0, script.waitFor());
+        }
     }
 
     @Test
