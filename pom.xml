@@ -87,6 +87,7 @@
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
+    <snakeyaml.version>2.4</snakeyaml.version>
     <jackson3.version>3.3.0</jackson3.version>
     <xz.version>1.13</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->

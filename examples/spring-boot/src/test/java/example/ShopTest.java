@@ -6,20 +6,25 @@ import static org.awaitility.Awaitility.await;
 import io.trivet.blocking.Trivet;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.WithTrivet;
+import io.trivet.spring.TrivetConfigChangedEvent;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.event.EventListener;
 
 @WithTrivet
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
@@ -40,6 +45,19 @@ class ShopTest {
     @Test
     void theStartImportsTheSettings(@Autowired Owner owner) {
         assertThat(owner.name()).isEqualTo("Ann");
+    }
+
+    /** The second run starts with the default again. */
+    @RepeatedTest(2)
+    void aDocumentSetsTheGreetingUnlessItIsInvalid(@Autowired ShopSettings settings, @Autowired Changes changes) {
+        assertThat(settings.getGreeting()).isEqualTo("Hello");
+        trivet.put("config/shop/application.yaml", "shop: {greeting: Welcome}");
+        await().atMost(Duration.ofSeconds(30)).until(() -> settings.getGreeting().equals("Welcome"));
+
+        changes.names.clear();
+        trivet.put("config/shop/application.yaml", "shop: {greeting: '', motto: Cheap}");
+        await().atMost(Duration.ofSeconds(30)).until(() -> changes.names.contains("shop.motto"));
+        assertThat(settings.getGreeting()).isEqualTo("Welcome");
     }
 
     @Test
@@ -77,6 +95,16 @@ class ShopTest {
                 .build();
         HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         return response.statusCode() + " " + response.body();
+    }
+
+    @TestConfiguration
+    static class Changes {
+        final Set<String> names = ConcurrentHashMap.newKeySet();
+
+        @EventListener
+        void add(TrivetConfigChangedEvent event) {
+            names.addAll(event.names());
+        }
     }
 
     /** Gets its value once, while the application starts. */

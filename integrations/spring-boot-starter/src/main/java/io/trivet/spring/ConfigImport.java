@@ -11,7 +11,9 @@ import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataLocationResolver;
 import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
 import org.springframework.boot.context.config.ConfigDataResource;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.util.Assert;
 
 /**
  * Loads {@code spring.config.import=trivet:config/shop/} at the start. {@link ConfigRefresher} then keeps it current.
@@ -20,6 +22,7 @@ final class ConfigImport
         implements ConfigDataLocationResolver<ConfigImport.PrefixResource>,
                 ConfigDataLoader<ConfigImport.PrefixResource> {
     static final String SCHEME = "trivet:";
+    static final String ENABLED = "trivet.enabled";
 
     private final Log log;
 
@@ -40,16 +43,28 @@ final class ConfigImport
             throw new IllegalArgumentException(
                     "The import '" + location + "' must end with a slash, as in trivet:config/shop/.");
         }
+        Binder binder = context.getBinder();
+        // Spring demands a resource even if Trivet is disabled. The rule is that of @ConditionalOnProperty.
+        boolean disabled =
+                "false".equalsIgnoreCase(binder.bind(ENABLED, String.class).orElse(null));
         return List.of(new PrefixResource(
-                prefix, location.isOptional(), context.getBinder().bindOrCreate("trivet", TrivetProperties.class)));
+                prefix,
+                location.isOptional(),
+                disabled ? null : binder.bindOrCreate("trivet", TrivetProperties.class)));
     }
 
     /** Uses a client of its own, because the application's beans do not exist yet. */
     @Override
     public ConfigData load(ConfigDataLoaderContext context, PrefixResource resource) {
-        PrefixPropertySource source = new PrefixPropertySource(resource.prefix, List.of());
+        if (resource.properties == null) {
+            return ConfigData.EMPTY;
+        }
+        PrefixPropertySource source = new PrefixPropertySource(resource.prefix);
         try (Trivet trivet = resource.properties.toBuilder().build()) {
-            source = new PrefixPropertySource(resource.prefix, trivet.list(resource.prefix));
+            source = source.next(trivet.list(resource.prefix), malformed -> {
+                Assert.state(resource.optional, malformed);
+                log.error(malformed);
+            });
             log.info("Imported " + source.getSource().size() + " properties from " + resource + ".");
         } catch (TrivetException failure) {
             String message =
@@ -63,7 +78,7 @@ final class ConfigImport
         return new ConfigData(List.of(source));
     }
 
-    /** Spring imports equal resources only once. */
+    /** Spring imports equal resources only once. The properties are null if Trivet is disabled. */
     static final class PrefixResource extends ConfigDataResource {
         private final String prefix;
         private final boolean optional;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
-import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
+import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -28,6 +28,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 final class ConfigRefresher implements SmartLifecycle {
     private static final Log LOG = LogFactory.getLog(ConfigRefresher.class);
     private static final long RETRY_SECONDS = 5;
+    private static final long CHECK_MILLIS = 50;
+    private static final int MAX_CHECKS = 200;
 
     private final Trivet trivet;
     private final ConfigurableApplicationContext context;
@@ -43,16 +45,37 @@ final class ConfigRefresher implements SmartLifecycle {
 
     @Override
     public void start() {
-        List<PrefixPropertySource> imports = sources.stream()
-                .filter(PrefixPropertySource.class::isInstance)
-                .map(PrefixPropertySource.class::cast)
-                .toList();
+        List<PrefixPropertySource> imports = imports();
         CustomizableThreadFactory threads = new CustomizableThreadFactory("trivet-config-");
         threads.setDaemon(true);
         followers = Executors.newScheduledThreadPool(imports.size(), threads);
         // A view reconnects by itself. The repetition covers a cluster that is down at the start, and a refused token.
         imports.forEach(imported ->
                 followers.scheduleWithFixedDelay(() -> follow(imported), 0, RETRY_SECONDS, TimeUnit.SECONDS));
+    }
+
+    private List<PrefixPropertySource> imports() {
+        return sources.stream()
+                .filter(PrefixPropertySource.class::isInstance)
+                .map(PrefixPropertySource.class::cast)
+                .toList();
+    }
+
+    /** Waits until the beans have the values that Trivet has now. The test kit calls this method by its name. */
+    synchronized void awaitCurrent() throws InterruptedException {
+        try {
+            for (int check = 0; check < MAX_CHECKS && !imports().stream().allMatch(this::isCurrent); check++) {
+                wait(CHECK_MILLIS);
+            }
+        } catch (TrivetException failure) {
+            LOG.warn("Cannot check whether the imported properties are current. " + failure.getMessage());
+        }
+    }
+
+    private boolean isCurrent(PrefixPropertySource source) {
+        return source.next(trivet.list(source.prefix()), malformed -> {})
+                .differenceFrom(source)
+                .isEmpty();
     }
 
     private void follow(PrefixPropertySource imported) {
@@ -76,9 +99,9 @@ final class ConfigRefresher implements SmartLifecycle {
     }
 
     private synchronized void refresh(PrefixPropertySource imported, BlockingView view) {
-        PrefixPropertySource next =
-                new PrefixPropertySource(imported.prefix(), view.asMap().values());
-        Set<String> changed = next.differenceFrom((PrefixPropertySource) sources.get(next.getName()));
+        PrefixPropertySource present = (PrefixPropertySource) sources.get(imported.getName());
+        PrefixPropertySource next = present.next(view.asMap().values(), LOG::error);
+        Set<String> changed = next.differenceFrom(present);
         if (changed.isEmpty() || !isRunning()) {
             return;
         }
@@ -86,6 +109,7 @@ final class ConfigRefresher implements SmartLifecycle {
         LOG.info("These properties have changed in " + next.getName() + ": " + changed);
         try {
             ConfigurationPropertiesBean.getAll(context).values().stream()
+                    .filter(bean -> bean.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT)
                     .filter(bean -> isAffected(bean, changed))
                     .forEach(this::rebind);
             context.publishEvent(new TrivetConfigChangedEvent(changed));
@@ -100,11 +124,9 @@ final class ConfigRefresher implements SmartLifecycle {
         return changed.stream().anyMatch(name -> prefix.isAncestorOf(ConfigurationPropertyName.adapt(name, '.')));
     }
 
-    /** Spring skips a bean that it has bound through its constructor. */
     private void rebind(ConfigurationPropertiesBean bean) {
         try {
-            context.getBean(ConfigurationPropertiesBindingPostProcessor.class)
-                    .postProcessBeforeInitialization(bean.getInstance(), bean.getName());
+            BeanRebinder.rebind(context, bean);
         } catch (RuntimeException invalid) {
             LOG.error(
                     "A new value does not fit the bean '" + bean.getName() + "'. Correct the key in Trivet.", invalid);

@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Import;
 
 /** Creates the client and the beans that use it. A bean of your own replaces the client, the codec or the provider. */
 @AutoConfiguration
+@ConditionalOnProperty(name = ConfigImport.ENABLED, matchIfMissing = true)
 @EnableConfigurationProperties(TrivetProperties.class)
 @Import({
     ApplicationJson.Jackson3.class,

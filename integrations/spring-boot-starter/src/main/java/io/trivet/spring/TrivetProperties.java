@@ -2,6 +2,7 @@ package io.trivet.spring;
 
 import io.trivet.blocking.Trivet;
 import io.trivet.blocking.TrivetBuilder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -11,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings of the starter. Variables such as {@code TRIVET_URL} work as they do for the command line.
  *
  * @param url the URLs of some nodes
- * @param token the token of your user, or null
+ * @param token the token of your user, {@code file:} and the path of a file with that token, or null
  * @param timeout the limit for each call with its retries
  * @param loadBalancer whether to use only the given URLs, as for a Kubernetes Service
  * @param cacert a PEM file of the authorities to trust, or null
@@ -29,11 +30,14 @@ public record TrivetProperties(
         String cert,
         String key,
         @DefaultValue("shedlock/") String shedlockPrefix) {
+    private static final String FILE = "file:";
 
     /** Starts a client with these settings. Use it in a {@code Trivet} bean of your own, to set further options. */
     public TrivetBuilder toBuilder() {
+        boolean inFile = token != null && token.startsWith(FILE);
         return Trivet.builder(url.toArray(new String[0]))
-                .token(token == null || token.isEmpty() ? null : token)
+                .token(token == null || token.isEmpty() || inFile ? null : token)
+                .tokenSupplier(inFile ? new TokenFile(Path.of(token.substring(FILE.length()))) : null)
                 .timeout(timeout)
                 .loadBalancer(loadBalancer)
                 .caPath(cacert)

@@ -1,0 +1,66 @@
+package io.trivet.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpServer;
+import io.trivet.api.NotDoneException;
+import io.trivet.blocking.Trivet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Needs the finished jar of the blocking client, so it runs after the packaging. */
+class StarterIT {
+    @Test
+    void aDisabledStarterNeedsNoClusterAndCreatesNoClient() {
+        try (ConfigurableApplicationContext context = SpringApplication.run(
+                TrivetAutoConfiguration.class,
+                "--spring.main.web-application-type=none",
+                "--trivet.enabled=false",
+                "--trivet.url=http://127.0.0.1:1",
+                "--spring.config.import=trivet:config/shop/")) {
+            assertEquals(Map.of(), context.getBeansOfType(Trivet.class));
+        }
+    }
+
+    @Test
+    void eachCallHasTheLatestTokenOfTheFile(@TempDir Path directory) throws IOException {
+        List<String> sent = new CopyOnWriteArrayList<>();
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext("/v1/kv/", exchange -> {
+            sent.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(401, -1);
+            exchange.close();
+        });
+        node.start();
+        Path file = directory.resolve("token");
+        List<String> url = List.of("http://127.0.0.1:" + node.getAddress().getPort());
+        TrivetProperties properties =
+                new TrivetProperties(url, "file:" + file, Duration.ofSeconds(30), false, null, null, null, "");
+        try {
+            assertThrows(UncheckedIOException.class, properties::toBuilder);
+            Files.writeString(file, "old\n");
+            try (Trivet trivet = properties.toBuilder().build()) {
+                for (String content : List.of("", "new\n")) {
+                    Files.writeString(file, content);
+                    assertThrows(NotDoneException.class, () -> trivet.get("a"));
+                }
+            }
+        } finally {
+            node.stop(0);
+        }
+        assertEquals(
+                List.of("Bearer old", "Bearer new"), sent.stream().distinct().toList());
+    }
+}
