@@ -93,7 +93,7 @@ final class MapMaintenance {
             loggedZoneRisks = risks;
             risks.forEach((zone, partitions) -> LOG.warn(
                     "The zone {} holds a majority of the replicas of {} partitions. If it fails, they are unavailable."
-                            + " Use at least three zones with equally many workers.",
+                            + " Run workers in at least three zones.",
                     zone,
                     partitions));
         }

@@ -9,7 +9,6 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.topology.ZoneRisk;
 import io.trivet.doctor.CheckResult.Finding;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts.Postgres;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -134,9 +134,9 @@ record ReplicaChecks(Examination found) {
                         "LEADER_ZONES names the zone " + zone + ", which has no worker.",
                         "The leaders may be far from your clients.",
                         "Use only these zones in LEADER_ZONES: " + list(List.copyOf(zones.keySet())) + ".")));
-        if (zones.size() <= 1) {
-            String summary = "All workers are in one zone, which is fine unless some share a machine or a rack.";
-            return CheckResult.of("zones", summary, findings);
+        if (zones.keySet().equals(Set.of(NodeStatus.Node.DEFAULT_ZONE))) {
+            String unknown = "No worker knows its zone. Set ZONE if some share a machine, a rack or a cloud's zone.";
+            return findings.isEmpty() ? CheckResult.skipped("zones", unknown) : CheckResult.of("zones", "", findings);
         }
         if (zones.containsKey(NodeStatus.Node.DEFAULT_ZONE)) {
             findings.add(new Finding(
@@ -145,13 +145,28 @@ record ReplicaChecks(Examination found) {
                     "Workers without a zone count as one further zone, wherever they run.",
                     "Set ZONE on these workers, and restart them one at a time."));
         }
-        ZoneRisk.partitionsByZone(map)
-                .forEach((zone, partitions) -> findings.add(new Finding(
-                        WARNING,
-                        "The zone " + zone + " holds a majority of the replicas of " + share(map, partitions) + ".",
-                        "If that zone fails, these partitions are unavailable.",
-                        "Use at least three zones with equally many workers. The cluster then moves the replicas.")));
+        zones.forEach((zone, workers) -> {
+            PartitionHealth without = without(map, workers);
+            long partitions = without.unavailable().count();
+            String holds = "The zone " + zone + " holds a majority of ";
+            if (zones.size() == 1) {
+                findings.add(zoneRisk("All workers are in the zone " + zone + ".", "all partitions are unavailable"));
+            } else if (partitions > 0) {
+                findings.add(zoneRisk(
+                        holds + "the replicas of " + share(map, partitions) + ".", "these partitions are unavailable"));
+            } else if (without.isUnavailable(ClusterMap.MAP_PARTITION)) {
+                findings.add(zoneRisk(holds + "the map voters.", "the cluster cannot repair itself"));
+            }
+        });
         return CheckResult.of("zones", "Any one of the " + zones.size() + " zones may fail.", findings);
+    }
+
+    private static Finding zoneRisk(String what, String effect) {
+        return new Finding(
+                WARNING,
+                what,
+                "If that zone fails, " + effect + ".",
+                "Run workers in at least three zones, with at least three replicas. The cluster then moves the replicas.");
     }
 
     CheckResult sharedServers() {
@@ -177,7 +192,7 @@ record ReplicaChecks(Examination found) {
     }
 
     private static Finding sharedServer(ClusterMap map, List<WorkerInfo> workers) {
-        long partitions = partitionsThatNeed(map, workers);
+        long partitions = without(map, workers).unavailable().count();
         return new Finding(
                 partitions > 0 ? PROBLEM : WARNING,
                 "The workers " + names(workers) + " share one PostgreSQL server.",
@@ -200,11 +215,10 @@ record ReplicaChecks(Examination found) {
         return groups;
     }
 
-    /** Counts the partitions that lose their quorum if all these workers fail. */
-    private static long partitionsThatNeed(ClusterMap map, List<WorkerInfo> workers) {
-        WorkerSet failed =
-                WorkerSet.of(workers.stream().mapToInt(WorkerInfo::number).toArray());
-        return new PartitionHealth(map, failed).unavailable().count();
+    /** Returns the health of the partitions if all these workers fail. */
+    private static PartitionHealth without(ClusterMap map, List<WorkerInfo> workers) {
+        return new PartitionHealth(
+                map, WorkerSet.of(workers.stream().mapToInt(WorkerInfo::number).toArray()));
     }
 
     private static String share(ClusterMap map, long partitions) {

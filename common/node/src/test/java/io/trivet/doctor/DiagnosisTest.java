@@ -34,6 +34,7 @@ final class DiagnosisTest {
     private final List<Node> w = IntStream.range(0, 5)
             .mapToObj(number -> new Node("w" + number, OptionalInt.of(number)))
             .toList();
+    private WorkerSet mapVoters = WorkerSet.of(0, 1, 2);
     private boolean hasMap = true;
     private int replicas = 3;
     private String sites = "{\"state\": \"none\", \"links\": []}";
@@ -96,12 +97,7 @@ final class DiagnosisTest {
                 .mapToObj(p ->
                         new ClusterMap.Assignment(PartitionConfig.of(0, WorkerSet.of(p, (p + 1) % 4, (p + 2) % 4)), p))
                 .toList();
-        return ClusterMap.initial(
-                UUID.randomUUID(),
-                replicas,
-                workers,
-                partitions,
-                partitions.get(0).config());
+        return ClusterMap.initial(UUID.randomUUID(), replicas, workers, partitions, PartitionConfig.of(0, mapVoters));
     }
 
     private Diagnosis diagnosis() {
@@ -248,6 +244,23 @@ final class DiagnosisTest {
         assertFinds(
                 "WARNING zones: ZONE is not set on w4",
                 "WARNING zones: The zone rack-w0 holds a majority of the replicas of 2 of 4 partitions.");
+    }
+
+    @Test
+    void findsAZoneThatHoldsAMajorityOfTheMapVoters() {
+        w.forEach(node -> node.zone = "rack-" + node.name);
+        w.get(4).zone = "rack-w0";
+        mapVoters = WorkerSet.of(0, 1, 4);
+        assertFinds("WARNING zones: The zone rack-w0 holds a majority of the map voters.");
+    }
+
+    @Test
+    void zonesAreNotFineIfThereIsOnlyOneOrNone() {
+        assertEquals(
+                CheckResult.Status.SKIPPED,
+                new ReplicaChecks(diagnosis().found()).zones().status());
+        w.forEach(node -> node.zone = "rack");
+        assertFinds("WARNING zones: All workers are in the zone rack.");
     }
 
     @Test

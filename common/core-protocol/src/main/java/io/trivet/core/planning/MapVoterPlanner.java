@@ -5,7 +5,6 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -77,17 +76,17 @@ final class MapVoterPlanner {
         return grown.size() == wanted ? grown : voters;
     }
 
-    /** Moves one voter from a shared zone to a zone without voters, provided that all voters are healthy. */
+    /** Moves one voter from the most crowded zone to a zone with at least two fewer, if all voters are healthy. */
     private WorkerSet spreadOverZones(WorkerSet voters) {
-        OptionalInt inSharedZone = voters.stream()
-                .filter(worker -> input.countInSameZone(worker, voters) > 1)
-                .max();
-        if (inSharedZone.isEmpty() || !voters.stream().allMatch(input::isEligibleAndUp)) {
-            return voters;
-        }
-        WorkerSet rest = voters.without(inSharedZone.getAsInt());
+        int crowded = voters.stream()
+                .boxed()
+                .max(Comparator.comparing((Integer worker) -> input.countInSameZone(worker, voters))
+                        .thenComparing(Comparator.naturalOrder()))
+                .orElseThrow();
+        WorkerSet rest = voters.without(crowded);
         return pickJoining(voters, voters)
-                .filter(worker -> input.countInSameZone(worker, voters) == 0)
+                .filter(worker -> voters.stream().allMatch(input::isEligibleAndUp))
+                .filter(worker -> input.countInSameZone(worker, voters) < input.countInSameZone(crowded, rest))
                 .map(rest::with)
                 .orElse(voters);
     }

@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
  *
  * <ol>
  *   <li>Each partition has the configured number of replicas on distinct workers, if there are enough workers.
- *   <li>No worker holds more than max(1.25 × mean, mean + 1) replicas.
+ *   <li>No zone holds a majority of a partition's replicas, if the workers allow that.
+ *   <li>No worker holds more than max(1.25 × mean, mean + 1) replicas, or than the previous goal requires.
  *   <li>The replicas of a partition are in distinct zones.
  *   <li>The load is even, and few replicas move.
  * </ol>

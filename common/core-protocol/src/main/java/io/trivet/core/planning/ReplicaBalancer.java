@@ -1,8 +1,10 @@
 package io.trivet.core.planning;
 
 import io.trivet.core.topology.ClusterMap;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -40,10 +42,7 @@ final class ReplicaBalancer {
         } while (draft.moveCount() > before);
     }
 
-    /**
-     * Direct moves are enough within a zone and for the cap: a fuller worker always has a partition that an emptier
-     * worker lacks. Only the cap justifies a move that worsens the spread over the zones.
-     */
+    /** Only the cap justifies a move that worsens the spread over the zones. No move breaks the zone limit. */
     private void evenOutLoad() {
         candidates.workers().forEach(worker -> pullReplicas(worker, donor -> bounds.cap()));
         candidates.workers().forEach(this::enforceCap);
@@ -58,40 +57,70 @@ final class ReplicaBalancer {
 
     private void enforceCap(int worker) {
         while (draft.load(worker) > bounds.cap()) {
-            boolean moved = pushReplica(worker, true, other -> draft.load(other) < bounds.high(other))
-                    || pushReplica(worker, true, other -> draft.load(other) < bounds.cap())
-                    || pushReplica(worker, false, other -> draft.load(other) < bounds.cap());
-            if (!moved) {
-                throw new IllegalStateException("a worker exceeds the cap, but no other worker can take a replica");
+            if (!pushReplica(worker, other -> draft.load(other) < bounds.high(other))
+                    && !pushReplica(worker, other -> draft.load(other) < bounds.cap())) {
+                pushAlongChain(worker);
             }
         }
+    }
+
+    /**
+     * Passes one replica's load to a worker below the cap, on the shortest chain of moves. The zone limit can forbid
+     * every direct move, but the cap is high enough for a chain to exist.
+     */
+    private void pushAlongChain(int start) {
+        int[] donors = new int[candidates.size()];
+        int[] received = new int[candidates.size()];
+        Arrays.fill(received, NONE);
+        ArrayDeque<Integer> queue = new ArrayDeque<>(List.of(start));
+        while (!queue.isEmpty()) {
+            int from = queue.remove();
+            int[] held = heldBy(from);
+            for (int to : byLoad(other -> other != start && received[other] == NONE)) {
+                donors[to] = from;
+                received[to] = cheapestToMove(from, to, held, each -> keepsZoneLimit(each, from, to));
+                if (received[to] != NONE && draft.load(to) < bounds.cap()) {
+                    for (int worker = to; worker != start; worker = donors[worker]) {
+                        draft.move(received[worker], donors[worker], worker);
+                    }
+                    return;
+                } else if (received[to] != NONE) {
+                    queue.add(to);
+                }
+            }
+        }
+        throw new IllegalStateException("a worker exceeds the cap, but no other worker can take a replica");
+    }
+
+    private boolean keepsZoneLimit(int partition, int from, int to) {
+        return draft.keepsSpread(partition, from, to)
+                || draft.countInZone(partition, candidates.zoneOf(to)) < bounds.zoneLimit();
     }
 
     private void pushSurplus(int worker) {
         boolean moved = true;
         while (moved && draft.load(worker) > bounds.high(worker)) {
-            moved = pushReplica(worker, true, other -> draft.load(other) < bounds.high(other));
+            moved = pushReplica(worker, other -> draft.load(other) < bounds.high(other));
         }
     }
 
     /** Moves one replica to the least loaded worker that can take it. Returns false if no worker can. */
-    private boolean pushReplica(int from, boolean keepSpread, IntPredicate hasRoom) {
-        int[] held = IntStream.range(0, draft.partitionCount())
-                .filter(partition -> draft.holds(from, partition))
-                .toArray();
+    private boolean pushReplica(int from, IntPredicate hasRoom) {
+        int[] held = heldBy(from);
         for (int to : byLoad(hasRoom)) {
-            int partition = cheapestToMove(
-                    from,
-                    to,
-                    Arrays.stream(held)
-                            .filter(each ->
-                                    !draft.holds(to, each) && (!keepSpread || draft.keepsSpread(each, from, to))));
+            int partition = cheapestToMove(from, to, held, each -> draft.keepsSpread(each, from, to));
             if (partition != NONE) {
                 draft.move(partition, from, to);
                 return true;
             }
         }
         return false;
+    }
+
+    private int[] heldBy(int worker) {
+        return IntStream.range(0, draft.partitionCount())
+                .filter(partition -> draft.holds(worker, partition))
+                .toArray();
     }
 
     private int[] byLoad(IntPredicate accepted) {
@@ -105,9 +134,10 @@ final class ReplicaBalancer {
     }
 
     /** Prefers a replica that is free to move, then the partition closest to the receiver on the ring. */
-    private int cheapestToMove(int from, int to, IntStream partitions) {
+    private int cheapestToMove(int from, int to, int[] held, IntPredicate allowed) {
         HashRing ring = new HashRing(candidates, to);
-        return partitions
+        return Arrays.stream(held)
+                .filter(partition -> !draft.holds(to, partition) && allowed.test(partition))
                 .boxed()
                 .min(Comparator.comparing((Integer partition) -> draft.heldBefore(from, partition))
                         .thenComparing(partition -> ring.distance(draft.ringPoint(partition))))

@@ -151,7 +151,7 @@ final class ReplicaMovePlanner {
     }
 
     private WorkerSet addOne(int partition, WorkerSet voters) {
-        OptionalInt joining = pickJoining(partition, voters, voters);
+        OptionalInt joining = pickJoining(partition, voters, voters, true);
         return joining.isPresent() ? voters.with(joining.getAsInt()) : voters;
     }
 
@@ -163,7 +163,7 @@ final class ReplicaMovePlanner {
         if (!urgent && input.countUp(rest) < rest.size()) {
             return voters; // Balancing is not worth the risk while another replica is unavailable.
         }
-        OptionalInt joining = urgent ? pickJoining(partition, voters, rest) : pickFromTarget(partition, voters, rest);
+        OptionalInt joining = pickJoining(partition, voters, rest, urgent);
         return joining.isPresent() ? rest.with(joining.getAsInt()) : voters;
     }
 
@@ -177,17 +177,20 @@ final class ReplicaMovePlanner {
                         .thenComparing(worker -> -input.countInSameZone(worker, voters)));
     }
 
-    /** Picks a worker of the target placement, or a spare if all of those are down. Waits for suspect workers. */
-    private OptionalInt pickJoining(int partition, WorkerSet voters, WorkerSet rest) {
-        boolean allDown = targetWorkers(partition).minus(voters).stream().allMatch(input::isDown);
-        return allDown ? pickSpare(voters, rest) : pickFromTarget(partition, voters, rest);
-    }
-
-    /** Picks a worker of the target placement that is up, from the zone with the fewest remaining voters. */
-    private OptionalInt pickFromTarget(int partition, WorkerSet voters, WorkerSet rest) {
-        return first(
-                targetWorkers(partition).minus(voters).stream().filter(input::isEligibleAndUp),
-                Comparator.comparing(worker -> input.countInSameZone(worker, rest)));
+    /**
+     * Picks a worker of the target placement, from the zone with the fewest remaining voters. Another worker of the
+     * target could give its zone a majority. So the move waits for a suspect worker, and needs a spare for one that is
+     * down.
+     */
+    private OptionalInt pickJoining(int partition, WorkerSet voters, WorkerSet rest, boolean urgent) {
+        OptionalInt best = first(
+                targetWorkers(partition).minus(voters).stream(),
+                Comparator.comparing((Integer worker) -> input.countInSameZone(worker, rest))
+                        .thenComparing(worker -> !input.isUp(worker))
+                        .thenComparing(input::isDown));
+        return urgent && best.stream().allMatch(input::isDown)
+                ? pickSpare(voters, rest)
+                : best.stream().filter(input::isUp).findFirst();
     }
 
     /** Picks a substitute for a target worker that is down. Balancing can wait, but a repair or drain should not. */

@@ -3,7 +3,7 @@ package io.trivet.core.planning;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** Puts the replicas of each partition into different zones, as far as the load cap allows. */
+/** Puts the replicas of each partition into different zones, as far as the {@link LoadBounds} allow. */
 final class ZoneSpreader {
     private static final int NONE = -1;
 
@@ -69,7 +69,7 @@ final class ZoneSpreader {
         return least;
     }
 
-    /** Zones matter more than even load, so this step may fill a worker up to the cap. */
+    /** Zones matter more than even load, so this step fills a worker up to the cap. Only the zone limit overrides that. */
     void spreadOverZones() {
         for (int partition = 0; partition < draft.partitionCount(); partition++) {
             while (spreadOneReplica(partition)) {
@@ -82,10 +82,11 @@ final class ZoneSpreader {
         int from = pickFromCrowdedZone(partition);
         int inZone = draft.countInZone(partition, candidates.zoneOf(from));
         int to = inZone > 1 ? pickInEmptierZone(partition, inZone - 1) : NONE;
-        if (to != NONE) {
+        boolean moves = to != NONE && (inZone > bounds.zoneLimit() || draft.load(to) < bounds.cap());
+        if (moves) {
             draft.move(partition, from, to);
         }
-        return to != NONE;
+        return moves;
     }
 
     /** Picks a replica in the most crowded zone. Prefers a replica that is free to move, then the fullest worker. */
@@ -102,7 +103,7 @@ final class ZoneSpreader {
         return best;
     }
 
-    /** Picks the least loaded worker below the cap whose zone has fewer than {@code inZone} of the replicas. */
+    /** Picks the least loaded worker whose zone has fewer than {@code inZone} of the replicas. */
     private int pickInEmptierZone(int partition, int inZone) {
         int best = NONE;
         for (int zone = 0; zone < candidates.zoneCount(); zone++) {
@@ -116,6 +117,6 @@ final class ZoneSpreader {
     }
 
     private boolean hasMoreRoom(int worker, int best) {
-        return draft.load(worker) < (best == NONE ? bounds.cap() : draft.load(best));
+        return best == NONE || draft.load(worker) < draft.load(best);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -66,6 +67,35 @@ final class PlacementFixtures {
     static int loadCap(List<PartitionPlacement> placement, int workers) {
         double mean = mean(placement, workers);
         return (int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9);
+    }
+
+    /** Raises the usual cap to the lowest load at which no zone holds more than it is allowed to. */
+    static int loadCap(int partitions, int replicas, Collection<Long> zoneSizes) {
+        double mean = partitions * (double) replicas / sum(zoneSizes, size -> size);
+        long perZone = (long) allowedInZone(replicas, zoneSizes) * partitions;
+        return IntStream.iterate((int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9), cap -> cap + 1)
+                .filter(cap -> sum(zoneSizes, size -> Math.min(size * Math.min(cap, partitions), perZone))
+                        >= (long) partitions * replicas)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns less than half of the voters if the zones allow that, or else half, or else all. */
+    static int allowedInZone(int voters, Collection<Long> zoneSizes) {
+        return IntStream.of((voters - 1) / 2, voters / 2)
+                .filter(limit -> sum(zoneSizes, size -> Math.min(size, limit)) >= voters)
+                .findFirst()
+                .orElse(voters);
+    }
+
+    static Collection<Long> zoneSizes(Collection<Placement.Candidate> candidates) {
+        return candidates.stream()
+                .collect(Collectors.groupingBy(Placement.Candidate::zone, Collectors.counting()))
+                .values();
+    }
+
+    private static long sum(Collection<Long> zoneSizes, ToLongFunction<Long> perZone) {
+        return zoneSizes.stream().mapToLong(perZone).sum();
     }
 
     static int maxMoves(double ideal) {

@@ -139,7 +139,7 @@ class PlacementRandomWalkIT {
         }
 
         void assertLoads() {
-            int bound = PlacementFixtures.loadCap(after, candidates.size());
+            int bound = PlacementFixtures.loadCap(PARTITIONS, REPLICAS, PlacementFixtures.zoneSizes(candidates));
             assertTrue(PlacementFixtures.maxLoad(after) <= bound, () -> name + nextNumber + ", loads " + describe());
             after.forEach(each -> assertEquals(REPLICAS, each.workers().size()));
         }

@@ -69,27 +69,24 @@ class PlacementZonesTest {
         }
     }
 
-    /** With 3, 3 and 4 workers, the load in the small zones is above the mean but below the cap. */
     @Test
-    void smallZonesHoldMoreIfTheCapPermits() {
-        List<Placement.Candidate> unequal = zones(3, 3, 4);
+    void smallZonesHoldMoreSoThatNoZoneHasAMajority() {
+        List<Placement.Candidate> unequal = zones(1, 1, 2);
+        List<PartitionPlacement> placement = Placement.initial(PARTITIONS, unequal, REPLICAS);
 
-        assertTrue(PlacementFixtures.crowded(Placement.initial(PARTITIONS, unequal, REPLICAS), unequal)
-                .isEmpty());
+        assertTrue(PlacementFixtures.crowded(placement, unequal).isEmpty());
+        assertEquals(Map.of(0, 128, 1, 128, 2, 64, 3, 64), PlacementFixtures.loads(placement));
     }
 
-    /** 2, 2 and 10 workers: a zone of two can hold 2 × 34 replicas at most, so 60 partitions are not in it. */
+    /** One of two zones has a majority in any case, so a full disk in the small zone would gain nothing. */
     @Test
-    void theCapTakesPriorityOverZones() {
-        List<Placement.Candidate> unequal = zones(2, 2, 10);
+    void withTwoZonesTheCapTakesPriority() {
+        List<Placement.Candidate> unequal = zones(2, 12);
         List<PartitionPlacement> placement = Placement.initial(PARTITIONS, unequal, REPLICAS);
 
         assertEquals(34, PlacementFixtures.loadCap(placement, 14));
         assertEquals(34, PlacementFixtures.maxLoad(placement));
         assertCrowdedOnlyWhereZonesAreFull(placement, unequal);
-        for (int worker = 0; worker < 4; worker++) {
-            assertEquals(34, PlacementFixtures.load(placement, worker));
-        }
     }
 
     @ParameterizedTest(name = "a worker joins zone {0}")
@@ -101,8 +98,8 @@ class PlacementZonesTest {
         List<PartitionPlacement> placement =
                 Placement.rebalance(Placement.initial(PARTITIONS, before, REPLICAS), after, REPLICAS);
 
-        assertTrue(PlacementFixtures.maxLoad(placement) <= PlacementFixtures.loadCap(placement, 15));
-        assertCrowdedOnlyWhereZonesAreFull(placement, after);
+        assertEquals(PARTITIONS / (zone == 2 ? 11 : 3), PlacementFixtures.load(placement, 99), 1);
+        assertTrue(PlacementFixtures.crowded(placement, after).isEmpty());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,8 +64,11 @@ class PlannerRandomWalkIT {
             led[each.preferredLeader()]++;
         });
         if (eligible.size() >= map.replicationFactor()) {
-            double mean = map.partitions().size() * (double) map.replicationFactor() / eligible.size();
-            int maxLoad = (int) Math.floor(Math.max(1.25 * mean, mean + 1) + 1e-9);
+            List<Placement.Candidate> candidates = PlannerFixtures.candidates(map.workers()).stream()
+                    .filter(each -> eligible.contains(each.number()))
+                    .toList();
+            int maxLoad = PlacementFixtures.loadCap(
+                    map.partitions().size(), map.replicationFactor(), PlacementFixtures.zoneSizes(candidates));
             int maxLed = (map.partitions().size() + eligible.size() - 1) / eligible.size();
             eligible.stream().forEach(worker -> {
                 assertTrue(load[worker] <= maxLoad, "w" + worker + " holds " + load[worker] + " of " + maxLoad);
