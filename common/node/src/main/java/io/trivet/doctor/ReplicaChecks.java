@@ -166,7 +166,7 @@ record ReplicaChecks(Examination found) {
                 WARNING,
                 what,
                 "If that zone fails, " + effect + ".",
-                "Run workers in at least three zones, with at least three replicas. The cluster then moves the replicas.");
+                "Use at least three zones and three replicas. The cluster then moves the replicas.");
     }
 
     CheckResult sharedServers() {

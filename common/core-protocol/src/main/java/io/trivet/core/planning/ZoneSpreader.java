@@ -69,7 +69,7 @@ final class ZoneSpreader {
         return least;
     }
 
-    /** Zones matter more than even load, so this step fills a worker up to the cap. Only the zone limit overrides that. */
+    /** Zones matter more than even load, so this step may fill a worker to the cap, and beyond for the zone limit. */
     void spreadOverZones() {
         for (int partition = 0; partition < draft.partitionCount(); partition++) {
             while (spreadOneReplica(partition)) {
