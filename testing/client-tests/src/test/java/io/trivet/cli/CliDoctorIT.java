@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The test kit turns off {@code fsync}, so its cluster always has that problem. */
+/** The test kit turns off {@code fsync}, so its cluster always has that problem. It has no zones. */
 @WithTrivet(workers = 3, controllers = 1)
 @Timeout(120)
 class CliDoctorIT {
@@ -40,10 +40,10 @@ class CliDoctorIT {
 
     @Test
     void findsUnsafeSettingsAndAPausedWorker() {
-        awaitProblems("postgres-settings");
+        awaitProblems("zones", "postgres-settings");
 
         cluster.pause("w3");
-        awaitProblems("nodes", "partitions", "postgres-settings");
+        awaitProblems("nodes", "partitions", "zones", "postgres-settings");
         Waits.within(Duration.ofMinutes(1)).untilAsserted(() -> {
             String text = doctor("");
             assertTrue(text.matches("(?s)PROBLEM +nodes +w3 .*Why: .*Fix: Check that w3 runs.*"), text);
