@@ -2,9 +2,13 @@ package io.trivet.cli;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -17,12 +21,17 @@ final class StatusCommands {
     }
 
     @Command(
-            description = {"Shows the health of the cluster.", "The exit code is 8 if some partitions are unavailable."
+            description = {
+                "Shows the health of the cluster.",
+                "It names each node that does not serve. The exit code is 8 if some partitions are unavailable."
             },
             footer = {"  trivet status", "  trivet status -o json | jq .progress"})
     static final class Status extends ClientCommand {
         /** The state of the links is stored in keys, and an outage must not hold up the other lines. */
         private static final long SITES_TIMEOUT_SECONDS = 3;
+
+        private static final String UP = "up";
+        private static final String NO_DATABASE = "without a database";
 
         @Override
         int run() {
@@ -44,16 +53,10 @@ final class StatusCommands {
         private void print(JsonObject cluster, JsonObject progress) {
             int unavailable = progress.getInteger("unavailable");
             int underReplicated = progress.getInteger("under_replicated");
-            JsonObject workers = cluster.getJsonObject("workers");
+            List<JsonObject> nodes = objects(cluster, "nodes").toList();
             AlignedTable table = new AlignedTable()
                     .row("Data", unavailable > 0 ? "UNAVAILABLE" : underReplicated > 0 ? "DEGRADED" : "HEALTHY")
-                    .row(
-                            "Workers",
-                            "%s up, %s suspect, %s down"
-                                    .formatted(
-                                            workers.getValue("up"),
-                                            workers.getValue("suspect"),
-                                            workers.getValue("down")))
+                    .row("Workers", countWorkers(nodes))
                     .row("Controller", cluster.getString("active_controller", "none is active"))
                     .row(
                             "Partitions",
@@ -67,10 +70,50 @@ final class StatusCommands {
             if (unavailable == 0) {
                 sites().ifPresent(line -> table.row("Sites", line));
             }
-            if (unavailable > 0 || underReplicated > 0) {
+            List<JsonObject> notUp =
+                    nodes.stream().filter(node -> !state(node).equals(UP)).toList();
+            notUp.forEach(node -> table.row("Node " + node.getString("name"), describe(node, nodes)));
+            if (unavailable > 0 || underReplicated > 0 || !notUp.isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
             }
             table.print(streams);
+        }
+
+        /** A worker counts as up only if it serves. The field {@code status} says only that heartbeats arrive. */
+        private static String state(JsonObject node) {
+            String database = node.getString("database", "ok");
+            if (!node.getString("status").equals("UP")) {
+                return node.getString("status").toLowerCase(Locale.ROOT);
+            } else if (node.getBoolean("leaving", database.equals("shutting down"))) {
+                return "left";
+            } else if (isWorker(node) && !node.containsKey("number")) {
+                return "starting";
+            }
+            return database.equals("ok") ? UP : NO_DATABASE;
+        }
+
+        private static boolean isWorker(JsonObject node) {
+            return node.getString("role").equals("worker");
+        }
+
+        private static String countWorkers(List<JsonObject> nodes) {
+            Map<String, Integer> counts = new LinkedHashMap<>();
+            List.of(UP, "suspect", "down").forEach(state -> counts.put(state, 0));
+            nodes.stream().filter(Status::isWorker).forEach(node -> counts.merge(state(node), 1, Integer::sum));
+            return counts.entrySet().stream()
+                    .map(count -> count.getValue() + " " + count.getKey())
+                    .collect(Collectors.joining(", "));
+        }
+
+        private static String describe(JsonObject node, List<JsonObject> nodes) {
+            boolean replaced = nodes.stream()
+                    .anyMatch(other -> other.getString("name").equals(node.getString("name"))
+                            && other.getInteger("number", -1) > node.getInteger("number", Integer.MAX_VALUE));
+            return switch (state(node)) {
+                case "left" -> "has left, and waits for its restart";
+                case NO_DATABASE -> "cannot use its database: " + node.getString("database");
+                default -> replaced ? "has a new database; the old one is " + state(node) : "is " + state(node);
+            };
         }
 
         /** Asks for the role first, because a refused request would appear in the audit log. */

@@ -26,6 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Starts and stops a controller: its gateway, its map manager and its console. A controller stores nothing on disk. */
 final class ControllerServer implements LineageSource {
+    /** A controller has no database, but reports that it has left in the same field as a worker. */
+    private static final StoreReport LEFT = new StoreReport(Heartbeat.Status.LEAVING, "", 0, 0, 0);
+
     private final Scheduler scheduler;
     private final ProcessExit processExit;
     private final ClusterMembership membership;
@@ -35,6 +38,7 @@ final class ControllerServer implements LineageSource {
     private final SiteManager sites;
     private final Console console;
     private final Map<UUID, DatabaseLineage> lineages = new ConcurrentHashMap<>();
+    private boolean left;
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
@@ -84,6 +88,7 @@ final class ControllerServer implements LineageSource {
     private Future<Void> leave() {
         mapManager.stop();
         candidacy.withdraw();
+        left = true;
         return Future.succeededFuture();
     }
 
@@ -103,7 +108,7 @@ final class ControllerServer implements LineageSource {
                 Optional.empty(),
                 membership.maps().version(),
                 PartitionReport.NONE,
-                StoreReport.NONE,
+                left ? LEFT : StoreReport.NONE,
                 candidacy.eligibleForMillis(),
                 scheduler.nowMillis());
     }

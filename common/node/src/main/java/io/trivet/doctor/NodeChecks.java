@@ -30,7 +30,7 @@ record NodeChecks(Examination found) {
                 findings.add(new Finding(
                         WARNING,
                         node.node().name() + " is shutting down.",
-                        "It still stores its replicas, but it leads no partitions and is not ready.",
+                        "It still stores any replicas, but it has handed over its other duties and is not ready.",
                         "Restart it."));
             }
         }

@@ -94,7 +94,7 @@ final class CliSitesTest {
     @Test
     void statusSumsUpTheLinksIfTheUserMaySeeThem() {
         answers.put("GET /v1/cluster", """
-                {"workers": {}, "progress": {"unavailable": 0, "under_replicated": 0}}""");
+                {"nodes": [], "progress": {"unavailable": 0, "under_replicated": 0}}""");
         answers.put("GET /v1/whoami", "{\"role\": \"client\"}");
         assertFalse(run("status").exits(0).out().contains("Sites"));
         assertFalse(requests.contains(STATUS));

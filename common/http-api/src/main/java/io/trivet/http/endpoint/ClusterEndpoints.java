@@ -156,6 +156,9 @@ public final class ClusterEndpoints {
                 .put("zone", node.zone())
                 .put("version", node.release().name())
                 .put("map_version", status.stats().mapVersion());
+        if (status.stats().database().equals(NodeStatus.Stats.LEAVING)) {
+            json.put("leaving", true);
+        }
         if (!node.release().equals(Release.UNKNOWN)) {
             json.put("lowest_cluster_version", node.release().lowest())
                     .put("highest_cluster_version", node.release().highest());
