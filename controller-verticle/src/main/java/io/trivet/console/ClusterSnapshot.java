@@ -62,6 +62,12 @@ record ClusterSnapshot(
                 .collect(Collectors.toMap(WorkerInfo::name, worker -> map.replicaCount(worker.number()), Integer::sum));
     }
 
+    /** Stands for the time before the first snapshot, so that an outage that has already begun is reported too. */
+    ClusterSnapshot withHealthyPartitions() {
+        return new ClusterSnapshot(
+                at, nodes, leaders, preferredLeaders, draining, RebalanceProgress.DONE, activeController);
+    }
+
     boolean isFullyAvailable() {
         return !leaders.isEmpty()
                 && progress.unavailable() == 0

@@ -6,10 +6,15 @@ import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Finds the events between two consecutive snapshots of the cluster. */
 final class EventDetector {
+    /** A worker that has just started may need this long to use its database. */
+    private static final long DATABASE_START_MILLIS = 10_000;
+
+    private static final Long REPORTED = Long.MAX_VALUE;
+
     private final ClusterSnapshot before;
     private final ClusterSnapshot now;
     private final List<Event> events = new ArrayList<>();
@@ -28,8 +33,8 @@ final class EventDetector {
     /** @param node the node that the event concerns, or empty for the whole cluster */
     record Event(Kind kind, String node, String text) {}
 
-    /** @param failedDatabases the workers whose database has been reported as failed; this method updates the set */
-    static List<Event> between(ClusterSnapshot before, ClusterSnapshot now, Set<String> failedDatabases) {
+    /** @param failedDatabases by worker, when to report its failed database; this method updates the map */
+    static List<Event> between(ClusterSnapshot before, ClusterSnapshot now, Map<String, Long> failedDatabases) {
         EventDetector detector = new EventDetector(before, now);
         now.nodes().values().forEach(detector::checkNode);
         before.nodes().keySet().stream()
@@ -55,15 +60,25 @@ final class EventDetector {
                 && earlier.health() == NodeHealth.UP
                 && node.health() != NodeHealth.UP) {
             add(Kind.FAILURE, name, name + " stopped answering; reads and writes do not need it.");
+        } else if (isLeaving(node) && !isLeaving(earlier)) {
+            add(Kind.INFO, name, name + " is shutting down.");
         }
     }
 
-    private void checkDatabase(NodeStatus node, Set<String> failedDatabases) {
+    private static boolean isLeaving(NodeStatus node) {
+        return node.stats().database().equals(NodeStatus.Stats.LEAVING);
+    }
+
+    private void checkDatabase(NodeStatus node, Map<String, Long> failedDatabases) {
         String name = node.node().name();
         NodeStatus earlier = before.nodes().getOrDefault(name, node);
-        if (isHealthy(earlier) && isRunningWorker(node) && !isHealthy(node) && failedDatabases.add(name)) {
-            add(Kind.FAILURE, name, "The database of " + name + " does not answer. Its partitions fail over.");
-        } else if (isHealthy(node) && failedDatabases.remove(name)) {
+        if (isRunningWorker(node) && !isHealthy(node)) {
+            failedDatabases.putIfAbsent(name, now.at() + (isHealthy(earlier) ? 0 : DATABASE_START_MILLIS));
+            if (failedDatabases.get(name) <= now.at()) {
+                failedDatabases.put(name, REPORTED);
+                add(Kind.FAILURE, name, "The database of " + name + " does not answer. Its partitions fail over.");
+            }
+        } else if (isHealthy(node) && REPORTED.equals(failedDatabases.remove(name))) {
             add(Kind.RECOVERY, name, "The database of " + name + " answers again.");
         }
     }
@@ -73,7 +88,7 @@ final class EventDetector {
         return node.role() == Role.WORKER
                 && node.health() == NodeHealth.UP
                 && node.node().number().isPresent()
-                && !node.stats().database().equals(NodeStatus.Stats.LEAVING);
+                && !isLeaving(node);
     }
 
     private static boolean isHealthy(NodeStatus node) {

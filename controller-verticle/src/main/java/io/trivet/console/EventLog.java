@@ -11,17 +11,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the latest cluster events for the console. Recording starts once the cluster is available, and continues while
- * no page is open. Events during a freeze of this controller get the time at which it resumed.
+ * Logs the cluster's events, and keeps the latest for the console. Recording starts once the cluster is known to be
+ * available or unavailable. Events during a freeze of this controller get the time at which it resumed.
  */
 final class EventLog {
     private static final int MAX_EVENTS = 60;
@@ -37,9 +35,11 @@ final class EventLog {
     private final Map<String, List<Integer>> ledPartitions = new HashMap<>();
     private final Map<String, FailoverProgress> failovers = new HashMap<>();
     private final Map<String, Long> silentSince = new HashMap<>();
-    private final Set<String> failedDatabases = new HashSet<>();
+    private final Map<String, Long> failedDatabases = new HashMap<>();
     private final List<String> awaitingLeadership = new ArrayList<>();
+    private final EventLogger logger = new EventLogger();
     private Optional<ClusterSnapshot> last = Optional.empty();
+    private boolean wasAvailable;
 
     EventLog(LongSupplier wallClock, ClientWaits waits) {
         this.wallClock = wallClock;
@@ -58,21 +58,24 @@ final class EventLog {
     }
 
     void update(ClusterSnapshot snapshot) {
-        if (last.isEmpty() && !snapshot.isFullyAvailable()) {
+        if (last.isEmpty()
+                && !snapshot.isFullyAvailable()
+                && snapshot.progress().unavailable() == 0) {
             return;
         }
-        if (last.isEmpty()) {
+        logger.tick(snapshot.at());
+        if (!wasAvailable && snapshot.isFullyAvailable()) {
+            wasAvailable = true;
             add(
                     Kind.RECOVERY,
                     "",
                     "The cluster is available: " + snapshot.preferredLeaders().size() + " partitions on "
                             + snapshot.workerCount() + " workers.");
         }
-        last.ifPresent(before -> {
-            EventDetector.between(before, snapshot, failedDatabases)
-                    .forEach(event -> add(event.kind(), event.node(), event.text()));
-            snapshot.nodes().values().forEach(node -> checkHealth(before, snapshot, node));
-        });
+        ClusterSnapshot before = last.orElseGet(snapshot::withHealthyPartitions);
+        EventDetector.between(before, snapshot, failedDatabases)
+                .forEach(event -> add(event.kind(), event.node(), event.text()));
+        snapshot.nodes().values().forEach(node -> checkHealth(before, snapshot, node));
         failovers.values().forEach(failover -> failover.update(snapshot));
         reportFailovers(snapshot);
         awaitingClients.removeIf(
@@ -92,6 +95,8 @@ final class EventLog {
             nodeWentSilent(snapshot, node);
         } else if (isUp && silentSince.containsKey(name)) {
             nodeReturned(snapshot, node);
+        } else if (node.health() == NodeHealth.DOWN && silentSince.putIfAbsent(name, snapshot.at()) == null) {
+            add(Kind.FAILURE, name, name + " is down.");
         }
     }
 
@@ -181,6 +186,7 @@ final class EventLog {
     }
 
     private void add(Kind kind, String node, String text) {
+        logger.log(new EventDetector.Event(kind, node, text));
         events.addLast(new JsonObject()
                 .put("at", wallClock.getAsLong())
                 .put("kind", kind.name().toLowerCase(Locale.ROOT))

@@ -2,6 +2,10 @@ package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.upgrade.Release;
@@ -16,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Uses a cluster of two workers. Each is the preferred leader of two partitions. */
 final class EventLogTest {
@@ -24,6 +31,9 @@ final class EventLogTest {
     private static final String FAILED_OVER =
             "w2 stopped answering; its 2 partitions failed over, and nothing was lost.";
 
+    private static final Logger LOGGER = (Logger) LoggerFactory.getLogger(EventLogger.class);
+
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final ClientWaits waits = new ClientWaits();
     private final ProbeStats client = new ProbeStats();
     private final EventLog eventLog = new EventLog(() -> 0, waits);
@@ -34,6 +44,25 @@ final class EventLogTest {
     EventLogTest() {
         worker(1, NodeHealth.UP, 0, Stats.OK);
         worker(2, NodeHealth.UP, 0, Stats.OK);
+    }
+
+    @BeforeEach
+    void captureTheLog() {
+        log.start();
+        LOGGER.setLevel(Level.INFO);
+        LOGGER.addAppender(log);
+    }
+
+    @AfterEach
+    void releaseTheLog() {
+        LOGGER.detachAppender(log);
+        LOGGER.setLevel(null);
+    }
+
+    private List<String> logged() {
+        return log.list.stream()
+                .map(line -> line.getLevel() + " " + line.getFormattedMessage())
+                .toList();
     }
 
     private void worker(int number, NodeHealth health, long silence, String store) {
@@ -195,7 +224,46 @@ final class EventLogTest {
         worker(1, NodeHealth.UP, 0, Stats.LEAVING);
         worker("w2", OptionalInt.empty(), NodeHealth.UP, 0, "waiting for the lineage check");
         observe(1, 1, 2, 2);
-        assertEquals(1, texts().size());
+        assertEquals(List.of("w1 is shutting down."), texts().subList(1, texts().size()));
+    }
+
+    @Test
+    void logsAnOutageThatBeganBeforeTheControllerStarted() {
+        worker(1, NodeHealth.UP, 0, "PostgreSQL is down");
+        worker(2, NodeHealth.DOWN, NodeStatus.NEVER_HEARD, "unknown");
+        for (int second = 0; second < 20; second++) {
+            now += 1_000;
+            observe(new RebalanceProgress(0, 0, 0, 4), 0, 0, 0, 0);
+        }
+        worker(1, NodeHealth.UP, 0, Stats.OK);
+        observe(1, 1, 1, 1);
+        assertEquals(
+                List.of(
+                        "WARN 4 partitions cannot be served: too many replicas are down.",
+                        "WARN w2 is down.",
+                        "WARN The database of w1 does not answer. Its partitions fail over.",
+                        "INFO The cluster is available: 4 partitions on 2 workers.",
+                        "INFO Every partition is available again.",
+                        "INFO The database of w1 answers again."),
+                logged());
+    }
+
+    @Test
+    void aDatabaseThatKeepsFailingNeitherFloodsTheLogNorHidesOthers() {
+        for (int round = 0; round < 40; round++) {
+            worker(1, NodeHealth.UP, 0, round % 2 == 0 ? Stats.OK : "too slow");
+            observe(1, 1, 2, 2);
+        }
+        worker(2, NodeHealth.UP, 0, "PostgreSQL is down");
+        observe(1, 1, 2, 2);
+        now += 60_000;
+        observe(1, 1, 2, 2);
+        assertEquals(
+                List.of(
+                        "WARN The database of w2 does not answer. Its partitions fail over.",
+                        "WARN The database of w1 does not answer. Its partitions fail over."),
+                logged().subList(11, logged().size()));
+        assertEquals(28, log.list.get(12).getKeyValuePairs().get(0).value);
     }
 
     @Test
