@@ -103,6 +103,7 @@ spec:
                     EVICT_AFTER: {x-kubernetes-int-or-string: true}
                     IDLE_TIMEOUT: {x-kubernetes-int-or-string: true}
                     LOG_FORMAT: {x-kubernetes-int-or-string: true}
+                    LOG_LEVEL: {x-kubernetes-int-or-string: true}
                     MAX_BATCH_SIZE: {x-kubernetes-int-or-string: true}
                     MAX_CONNECTIONS: {x-kubernetes-int-or-string: true}
                     MAX_CONNECTIONS_PER_ADDRESS: {x-kubernetes-int-or-string: true}
@@ -148,6 +149,7 @@ spec:
                         EVICT_AFTER: {x-kubernetes-int-or-string: true}
                         IDLE_TIMEOUT: {x-kubernetes-int-or-string: true}
                         LOG_FORMAT: {x-kubernetes-int-or-string: true}
+                        LOG_LEVEL: {x-kubernetes-int-or-string: true}
                         MAX_BATCH_SIZE: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS_PER_ADDRESS: {x-kubernetes-int-or-string: true}
@@ -215,6 +217,7 @@ spec:
                         EVICT_AFTER: {x-kubernetes-int-or-string: true}
                         IDLE_TIMEOUT: {x-kubernetes-int-or-string: true}
                         LOG_FORMAT: {x-kubernetes-int-or-string: true}
+                        LOG_LEVEL: {x-kubernetes-int-or-string: true}
                         MAX_BATCH_SIZE: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS_PER_ADDRESS: {x-kubernetes-int-or-string: true}

@@ -86,7 +86,7 @@ final class WorkerSettingsTest {
     @Test
     void masksThePassword() {
         Configuration configuration = configuration(json().put("POSTGRES_PASSWORD", "secret"));
-        assertFalse(configuration.explicitValues(WorkerSettings.GROUPS).containsValue("secret"));
+        assertFalse(configuration.explicitValues().containsValue("secret"));
     }
 
     @Test

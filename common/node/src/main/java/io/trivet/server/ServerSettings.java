@@ -17,6 +17,7 @@ import io.trivet.telemetry.Logging;
 import io.trivet.transport.cluster.ClusterSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The settings that workers and controllers have in common. */
@@ -42,12 +43,25 @@ public record ServerSettings(
             SettingType.oneOf(Logging.Format.class),
             "text",
             "The format of the log: lines of text, or one JSON object per line.");
+    private static final Setting<Logging.Threshold> LOG_LEVEL = Setting.of(
+            "LOG_LEVEL",
+            SettingType.oneOf(Logging.Threshold.class),
+            "info",
+            "The lowest level that the node logs. `debug` adds many lines, so use it only to find a fault.");
 
     private static final SettingGroup GROUP =
-            new SettingGroup("Every node", List.of(NAME, ZONE, LOG_FORMAT), List.of());
+            new SettingGroup("Every node", List.of(NAME, ZONE, LOG_FORMAT, LOG_LEVEL), List.of());
 
-    /** The format of the node's own log, and its audit log if that is on. */
-    public record Logs(Logging.Format format, Optional<AuditSettings> audit) {}
+    /**
+     * The format and level of the node's own log, and its audit log if that is on.
+     *
+     * @param shownSettings all settings that the user has set, with secrets masked
+     */
+    public record Logs(
+            Logging.Format format,
+            Logging.Threshold level,
+            Map<String, String> shownSettings,
+            Optional<AuditSettings> audit) {}
 
     /** The common setting groups, followed by the groups of a worker or a controller. */
     public static List<SettingGroup> groupsWith(SettingGroup... roleGroups) {
@@ -72,7 +86,11 @@ public record ServerSettings(
         return new ServerSettings(
                 configuration.get(NAME),
                 configuration.get(ZONE),
-                new Logs(configuration.get(LOG_FORMAT), AuditSettings.read(configuration)),
+                new Logs(
+                        configuration.get(LOG_FORMAT),
+                        configuration.get(LOG_LEVEL),
+                        configuration.explicitValues(),
+                        AuditSettings.read(configuration)),
                 http,
                 cluster,
                 HttpApiSettings.read(configuration, http, cluster.tls().certificateName()),

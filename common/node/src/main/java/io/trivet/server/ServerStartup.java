@@ -19,7 +19,7 @@ public final class ServerStartup {
     private ServerStartup() {}
 
     /**
-     * Reads and validates all settings, and applies the log format.
+     * Reads and validates all settings, and applies those of the log.
      *
      * @throws InvalidSettingsException with all problems
      */
@@ -27,8 +27,9 @@ public final class ServerStartup {
             Vertx vertx, JsonObject json, Map<String, String> environment, List<SettingGroup> groups) {
         rejectClusteredVertx(vertx);
         Configuration configuration = Configuration.read(json, environment, groups);
-        Logging.setFormat(ServerSettings.read(configuration).logs().format());
-        LOG.info("settings: {}", configuration.explicitValues(groups));
+        ServerSettings.Logs logs = ServerSettings.read(configuration).logs();
+        Logging.configure(logs.format(), logs.level());
+        LOG.info("settings: {}", logs.shownSettings());
         return configuration;
     }
 

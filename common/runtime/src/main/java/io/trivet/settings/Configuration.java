@@ -33,9 +33,11 @@ public final class Configuration {
             "TRIVET_LEASE");
 
     private final Map<String, String> values;
+    private final List<SettingGroup> groups;
     private final boolean ignoredClientToken;
 
-    private Configuration(Map<String, String> values, boolean ignoredClientToken) {
+    private Configuration(Map<String, String> values, List<SettingGroup> groups, boolean ignoredClientToken) {
+        this.groups = groups;
         this.ignoredClientToken = ignoredClientToken;
         this.values = new TreeMap<>(values);
     }
@@ -69,8 +71,8 @@ public final class Configuration {
         return ignoredClientToken;
     }
 
-    /** Returns the explicitly set values for logging, with secrets masked. */
-    public Map<String, String> explicitValues(List<SettingGroup> groups) {
+    /** Returns the explicitly set values for the log and for reports, with secrets masked. */
+    public Map<String, String> explicitValues() {
         Map<String, String> shown = new TreeMap<>(values);
         groups.stream()
                 .flatMap(group -> group.settings().stream())
@@ -123,7 +125,9 @@ public final class Configuration {
             readEnvironment(environment);
             known.values().forEach(this::check);
             Configuration configuration = new Configuration(
-                    values, !environment.getOrDefault("TRIVET_TOKEN", "").isBlank());
+                    values,
+                    groups,
+                    !environment.getOrDefault("TRIVET_TOKEN", "").isBlank());
             groups.forEach(group -> group.rules().forEach(rule -> check(rule, configuration)));
             if (!problems.isEmpty()) {
                 throw new InvalidSettingsException(problems);

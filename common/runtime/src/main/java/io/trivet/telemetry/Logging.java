@@ -1,5 +1,6 @@
 package io.trivet.telemetry;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
@@ -11,14 +12,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Sets the log format. Until the settings are read, the text format of {@code logback.xml} applies. */
+/** Sets the log's format and level. Until the settings are read, {@code logback.xml} applies. */
 public final class Logging {
     private Logging() {}
 
-    public static void setFormat(Format format) {
+    public static void configure(Format format, Threshold threshold) {
         // Logging backends other than Logback keep their own configuration.
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             setFormat(format, context);
+            setThreshold(threshold, context);
+        }
+    }
+
+    /** Libraries never get more verbose, because their debug lines can contain tokens and values. */
+    static void setThreshold(Threshold threshold, LoggerContext context) {
+        Level level = Level.toLevel(threshold.name());
+        if (threshold == Threshold.DEBUG) {
+            context.getLogger("io.trivet").setLevel(level);
+        } else if (threshold != Threshold.INFO) {
+            context.getLoggerList().stream()
+                    .filter(logger -> logger.getLevel() != null && level.isGreaterOrEqual(logger.getLevel()))
+                    .forEach(logger -> logger.setLevel(level));
         }
     }
 
@@ -76,6 +90,14 @@ public final class Logging {
                     .ifPresent(failure -> line.put("failure", stackTrace.convert(event)));
             return (line.encode() + "\n").getBytes(StandardCharsets.UTF_8);
         }
+    }
+
+    /** The lowest level that is logged. */
+    public enum Threshold {
+        ERROR,
+        WARN,
+        INFO,
+        DEBUG
     }
 
     /** The formats that a user can choose. */

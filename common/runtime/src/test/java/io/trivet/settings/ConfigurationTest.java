@@ -108,7 +108,7 @@ final class ConfigurationTest {
     @Test
     void hidesSecretsInLogsAndErrors() {
         Configuration configuration = read(new JsonObject().put("NAME", "w1").put("TOKEN", "abc"), Map.of());
-        assertEquals(Map.of("NAME", "w1", "TOKEN", "(hidden)"), configuration.explicitValues(GROUPS));
+        assertEquals(Map.of("NAME", "w1", "TOKEN", "(hidden)"), configuration.explicitValues());
         Setting<Integer> pin = Setting.of("PIN", SettingType.integer(0, 9), "0", "A secret number.")
                 .asSecret();
         InvalidSettingsException refused = assertThrows(

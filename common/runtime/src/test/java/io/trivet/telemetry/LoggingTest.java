@@ -3,6 +3,7 @@ package io.trivet.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -49,6 +50,27 @@ final class LoggingTest {
         assertEquals("Took \"it\"\nover", line.getString("message"));
         assertEquals("17-4", line.getString("operation"));
         assertEquals("12", line.getString("partition"));
+    }
+
+    @Test
+    void debugAppliesOnlyToTrivet() {
+        logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
+        Logging.setThreshold(Logging.Threshold.DEBUG, logging);
+        logging.getLogger("io.vertx.Http").debug("A token");
+        log.debug("A detail");
+        assertEquals("A detail", line().getString("message"));
+    }
+
+    @Test
+    void aHigherLevelSilencesLibrariesToo() {
+        logging.getLogger("io.netty").setLevel(Level.WARN);
+        logging.getLogger("com.hazelcast").setLevel(Level.OFF);
+        Logging.setThreshold(Logging.Threshold.ERROR, logging);
+        logging.getLogger("io.netty.Channel").warn("A warning");
+        logging.getLogger("com.hazelcast.Node").error("An error");
+        log.warn("A warning");
+        log.error("It failed");
+        assertEquals("It failed", line().getString("message"));
     }
 
     @Test
