@@ -20,6 +20,7 @@ abstract class ClientCommand {
     SharedOptions shared;
 
     StandardStreams streams;
+    TrivetClientOptions options;
     Vertx vertx;
     TrivetClient client;
 
@@ -27,7 +28,7 @@ abstract class ClientCommand {
     abstract int run();
 
     final int execute(CliRuntime runtime, Map<String, String> environment, StandardStreams streams) {
-        TrivetClientOptions options = shared.toClientOptions(environment);
+        options = shared.toClientOptions(environment);
         this.streams = streams;
         vertx = runtime.vertx();
         client = TrivetClient.create(vertx, options);

@@ -56,6 +56,7 @@ public final class TrivetCli {
         commands.put("locks", ListLocksCommand::new);
         commands.put("status", StatusCommands.Status::new);
         commands.put("doctor", DoctorCommand::new);
+        commands.put("report", ReportCommand::new);
         commands.put("workers", StatusCommands.Workers::new);
         commands.put("drain", WorkerCommands.Drain::new);
         commands.put("undrain", WorkerCommands.Undrain::new);

@@ -17,6 +17,9 @@ public interface TrivetAdmin {
     /** Checks the cluster as {@code trivet doctor} does. This takes up to two seconds, and changes nothing. */
     Future<JsonObject> diagnosis();
 
+    /** Returns one node's settings, metrics and threads. To choose it, set one address and {@code loadBalancer}. */
+    Future<JsonObject> report();
+
     /** Returns all workers, in the field {@code workers}. */
     Future<JsonObject> workers();
 

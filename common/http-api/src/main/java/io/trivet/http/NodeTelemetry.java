@@ -22,13 +22,19 @@ public final class NodeTelemetry implements TelemetrySource {
     private final HealthCheckRegistry health;
     private final Metrics metrics;
     private final Supplier<Future<JsonObject>> diagnosis;
+    private final Supplier<Future<JsonObject>> description;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
     private final Queue<LongSupplier> sources = new ConcurrentLinkedQueue<>();
 
-    public NodeTelemetry(HealthCheckRegistry health, Metrics metrics, Supplier<Future<JsonObject>> diagnosis) {
+    public NodeTelemetry(
+            HealthCheckRegistry health,
+            Metrics metrics,
+            Supplier<Future<JsonObject>> diagnosis,
+            Supplier<Future<JsonObject>> description) {
         this.health = health;
         this.metrics = metrics;
         this.diagnosis = diagnosis;
+        this.description = description;
     }
 
     private record RequestLabels(String route, String method, int status) {}
@@ -46,6 +52,11 @@ public final class NodeTelemetry implements TelemetrySource {
     @Override
     public Future<JsonObject> diagnose() {
         return diagnosis.get();
+    }
+
+    @Override
+    public Future<JsonObject> describeNode() {
+        return description.get();
     }
 
     @Override

@@ -1037,6 +1037,37 @@ paths:
                         why: Damage on the disk goes unnoticed, so clients may get wrong values.
                         fix: Stop PostgreSQL, run "pg_checksums --enable" and start it again, one server at a time.
                 round_trip_micros: { c1: { w1: 410 }, w1: { c1: 380 } }
+  /v1/report:
+    get:
+      tags: [cluster]
+      operationId: report
+      summary: Describe this node for a bug report
+      description: Only for operators. The node answers alone, and the response has no keys, values or secrets.
+      responses:
+        '200':
+          description: The node's settings, metrics and threads
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, version, java, settings, metrics, threads]
+                properties:
+                  name: { type: string }
+                  version: { type: string, description: The release of Trivet }
+                  java: { type: string, description: The version of Java }
+                  settings:
+                    type: object
+                    description: The settings that were set, with `(hidden)` in place of each secret
+                    additionalProperties: { type: string }
+                  metrics: { type: string, description: The text of `/metrics` }
+                  threads: { type: string, description: The stack of each thread }
+              example:
+                name: w1
+                version: 1.1.0
+                java: 17.0.13+11
+                settings: { NAME: w1, POSTGRES_PASSWORD: (hidden) }
+                metrics: trivet_leaderships 32.0
+                threads: '"main" prio=5 Id=1 WAITING'
   /v1/workers:
     get:
       tags: [cluster]
@@ -2555,6 +2586,7 @@ components:
         lowest_cluster_version: { type: integer, description: The lowest cluster version that the release supports }
         highest_cluster_version: { type: integer, description: The highest cluster version that the release supports }
         map_version: { type: integer, description: The newest cluster map that the node has seen }
+        leaving: { type: boolean, description: Present once the node has been asked to leave or to stop }
         number:
           type: integer
           description: The number in the cluster map. Only workers have this field and the following ones.

@@ -118,6 +118,11 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
+    public Future<JsonObject> describeNode() {
+        return Future.succeededFuture(JsonObject.of("name", "w1"));
+    }
+
+    @Override
     public String scrape() {
         return "# TYPE trivet_test gauge\ntrivet_test 1\n";
     }

@@ -153,6 +153,13 @@ final class HttpAuditTest {
     }
 
     @Test
+    void aReportIsRecorded() throws Exception {
+        server.get("/v1/report", OPERATOR);
+
+        assertEquals(List.of("admin /v1/report 200"), lines(file, "audit route status"));
+    }
+
+    @Test
     void anonymousRefusalsHaveTheirOwnFile() throws Exception {
         server.put("/v1/kv/a%0Ab?token=SECRET", "SECRET", "Authorization: Basic SECRET");
         server.get("/kv?key=b&token=SECRET");

@@ -108,10 +108,9 @@ class OpenApiTest {
     void writesTellTheThreeOutcomesApart() {
         eachOperation(operation -> {
             Route route = route(operation);
-            boolean write = route.privilege() == Privilege.ADMIN
-                    || route.kind() == Route.Kind.DATA
-                            && !operation.method().equals("get")
-                            && !operation.path().equals("/v1/batch");
+            boolean write = (route.privilege() == Privilege.ADMIN || route.kind() == Route.Kind.DATA)
+                    && !operation.method().equals("get")
+                    && !operation.path().equals("/v1/batch");
             JsonNode responses = operation.node().get("responses");
             assertEquals(write, responses.has("504"), operation.name());
             assertTrue(route.kind() != Route.Kind.DATA && !write || responses.has("503"), operation.name());

@@ -99,6 +99,7 @@ final class RoutePermissionsTest {
             MONITOR GET /v1/diagnosis
             MONITOR GET /status
             MONITOR GET /metrics
+            ADMIN GET /v1/report
             ADMIN POST /v1/workers/{id}/drain
             ADMIN POST /v1/workers/{id}/undrain
             ADMIN DELETE /v1/workers/{id}

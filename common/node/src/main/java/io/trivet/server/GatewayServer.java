@@ -120,7 +120,8 @@ public final class GatewayServer {
     private GatewayLoop.Node createShared() {
         ClusterStateView cluster =
                 new ClusterStateView(membership.nodeList(), membership.maps(), availability, settings.name(), role());
-        TelemetrySource telemetry = new NodeTelemetry(health, metrics, this::diagnose);
+        TelemetrySource telemetry =
+                new NodeTelemetry(health, metrics, this::diagnose, new NodeReport(vertx, settings, metrics)::collect);
         HttpResources http = new HttpResources(
                 settings.api(), security.authenticator(), security.auditor(), endpoint.memory(), loopCount());
         http.start(vertx, cluster, telemetry);

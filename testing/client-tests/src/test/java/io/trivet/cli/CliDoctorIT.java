@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,7 +40,7 @@ class CliDoctorIT {
     }
 
     @Test
-    void findsUnsafeSettingsAndAPausedWorker() {
+    void doctorReportAndStatusFindAPausedWorker() {
         awaitProblems("zones", "postgres-settings");
 
         cluster.pause("w3");
@@ -49,5 +50,35 @@ class CliDoctorIT {
             assertTrue(text.matches("(?s)PROBLEM +nodes +w3 .*Why: .*Fix: Check that w3 runs.*"), text);
             assertTrue(text.contains("Replicas are missing for 16 of 16 partitions."), text);
         });
+        reportsAllNodesThatAnswer();
+        statusNamesTheNodesThatDoNotServe();
+    }
+
+    private CliRun trivet(String line) {
+        return CliRun.of(cluster.url("w1"), "", new byte[0], line);
+    }
+
+    private void reportsAllNodesThatAnswer() {
+        Waits.within(Duration.ofMinutes(1)).untilAsserted(() -> {
+            JsonObject report = trivet("report --timeout 3s").json();
+            assertEquals(Set.of("c1", "w1", "w2"), report.getJsonObject("nodes").fieldNames());
+            assertEquals(1, report.getJsonObject("missing").size());
+            assertEquals("problem", report.getJsonObject("diagnosis").getString("status"));
+            JsonObject w2 = report.getJsonObject("nodes").getJsonObject("w2");
+            assertEquals("(hidden)", w2.getJsonObject("settings").getString("POSTGRES_PASSWORD"));
+            assertTrue(w2.getString("metrics").contains("node=\"w2\""));
+            assertTrue(w2.getString("threads").contains("at java.base"));
+        });
+    }
+
+    private void statusNamesTheNodesThatDoNotServe() {
+        trivet("leave --timeout 30s --url " + cluster.url("c1")).exits(0);
+        Waits.within(Duration.ofMinutes(1)).untilAsserted(() -> {
+            String text = trivet("status --load-balancer").out();
+            assertTrue(text.contains("Node c1     has left"), text);
+            assertTrue(text.contains("Node w3     is down"), text);
+        });
+        // A node that has left becomes ready only after a restart.
+        cluster.kill("c1");
     }
 }

@@ -34,6 +34,11 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
+    public Future<JsonObject> report() {
+        return status(new RequestUri("/v1/report"));
+    }
+
+    @Override
     public Future<JsonObject> workers() {
         return status(new RequestUri("/v1/workers"));
     }

@@ -16,6 +16,9 @@ public interface TelemetrySource {
     /** Checks the whole cluster within about two seconds. Callers share the result, and must not change it. */
     Future<JsonObject> diagnose();
 
+    /** Returns this node's settings without secrets, its metrics and its threads. */
+    Future<JsonObject> describeNode();
+
     /** Returns all metrics in the Prometheus text format. */
     String scrape();
 

@@ -32,6 +32,10 @@ public final class MonitoringEndpoints {
         return telemetry.diagnose().map(diagnosis -> ApiResponse.json(200, diagnosis));
     }
 
+    public Future<ApiResponse> report() {
+        return telemetry.describeNode().map(report -> ApiResponse.json(200, report));
+    }
+
     public ApiResponse metrics() {
         return ApiResponse.of(200)
                 .body(

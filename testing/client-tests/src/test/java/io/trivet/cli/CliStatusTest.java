@@ -1,0 +1,80 @@
+package io.trivet.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests {@code status} and {@code report} with scripted responses. */
+@Timeout(120)
+class CliStatusTest {
+    private final Map<String, String> answers = new ConcurrentHashMap<>();
+    private final HttpServer server = CliRun.RUNTIME
+            .vertx()
+            .createHttpServer()
+            .requestHandler(request -> request.response()
+                    .setStatusCode(answers.containsKey(request.path()) ? 200 : 403)
+                    .end(answers.getOrDefault(request.path(), "")))
+            .listen(0, "127.0.0.1")
+            .await();
+
+    @AfterEach
+    void stop() {
+        server.close().await();
+    }
+
+    private CliRun run(String line) {
+        return CliRun.of("http://127.0.0.1:" + server.actualPort(), "", new byte[0], line + " --timeout 30s");
+    }
+
+    /** The worker w2 is described as by release 1.0.0, without the field {@code leaving}. */
+    @Test
+    void statusNamesEachNodeThatDoesNotServe() {
+        answers.put("/v1/cluster", """
+                {"workers": {}, "progress": {"unavailable": 0, "under_replicated": 0}, "nodes": [
+                 {"name": "c1", "role": "controller", "status": "UP", "leaving": true},
+                 {"name": "c2", "role": "controller", "status": "UP"},
+                 {"name": "w1", "role": "worker", "status": "UP", "number": 5, "database": "ok"},
+                 {"name": "w2", "role": "worker", "status": "UP", "number": 1, "database": "shutting down"},
+                 {"name": "w3", "role": "worker", "status": "UP", "number": 2, "database": "refused"},
+                 {"name": "w4", "role": "worker", "status": "DOWN", "number": 3, "database": "ok", "replicas": 0},
+                 {"name": "w5", "role": "worker", "status": "UP"},
+                 {"name": "w1", "role": "worker", "status": "DOWN", "number": 0, "database": "unknown"}]}""");
+        String text = run("status").out();
+        assertTrue(text.contains("1 up, 0 suspect, 2 down, 1 left, 1 without a database, 1 starting\n"), text);
+        assertTrue(text.endsWith("""
+                Node c1     has left, and waits for its restart
+                Node w2     has left, and waits for its restart
+                Node w3     cannot use its database: refused
+                Node w4     is down
+                Node w5     is starting
+                Node w1     has a new database; the old one is down
+                Next step   'trivet doctor' names the cause
+                """), text);
+    }
+
+    @Test
+    void aReportNeedsOnlyOneNode() {
+        run("report").exits(5);
+        answers.put("/v1/report", "{\"name\": \"w1\"}");
+        JsonObject report = run("report").json();
+        assertEquals(Set.of("w1"), report.getJsonObject("nodes").fieldNames());
+        assertEquals(
+                Set.of("cluster", "diagnosis"), report.getJsonObject("missing").fieldNames());
+    }
+
+    @Test
+    void aReportDoesNotFollowAUrlWithAnotherScheme() {
+        answers.put("/v1/report", "{\"name\": \"w1\"}");
+        answers.put("/v1/cluster", "{\"nodes\": [{\"url\": \"https://w2\"}, {\"url\": \"\"}]}");
+        String reason = run("report").json().getJsonObject("missing").getString("https://w2");
+        assertEquals("This URL has another scheme than --url.", reason);
+    }
+}
