@@ -15,7 +15,7 @@ export function uuid7() {
 export async function call(method, path, { body, key, headers, wait = 0 } = {}) {
   headers = { ...AUTH, ...headers, ...(key && { "Idempotency-Key": key }) };
   const deadline = Date.now() + (wait + 20) * 1000;
-  let failure, inDoubt = false;
+  let failure, inDoubt = false, newKeys = 10;
   while (Date.now() < deadline) {
     const url = URLS[0];
     try {
@@ -25,8 +25,8 @@ export async function call(method, path, { body, key, headers, wait = 0 } = {}) 
       failure = `${bytes}`;
       if (!response.ok && failure.includes("idempotency-key-too-old")) {
         if (inDoubt) break; // An earlier attempt may have been applied.
-        headers["Idempotency-Key"] = uuid7(); // Newer writes have overtaken this one.
-        continue;
+        headers["Idempotency-Key"] = uuid7();
+        if (newKeys-- > 0) continue; // Newer writes have overtaken this one, or this machine's clock is slow.
       }
       if (response.status < 500) return { status: response.status, bytes, text: `${bytes}`, headers: response.headers };
     } catch (error) {

@@ -14,7 +14,7 @@ def uuid7():
 def call(method, path, body=None, key=None, headers={}, wait=0):
     """Returns the status, the body and the headers. Give each call a new idempotency key, so that its write counts once."""
     headers = {**AUTH, **headers, **({"Idempotency-Key": str(key)} if key else {})}
-    deadline, in_doubt = time.monotonic() + wait + 20, False
+    deadline, in_doubt, new_keys = time.monotonic() + wait + 20, False, 10
     while time.monotonic() < deadline:
         url = URLS[0]
         try:
@@ -27,8 +27,9 @@ def call(method, path, body=None, key=None, headers={}, wait=0):
             if response.code == 400 and b"idempotency-key-too-old" in answer:
                 if in_doubt:
                     break  # An earlier attempt may have been applied.
-                headers["Idempotency-Key"] = str(uuid7())  # Newer writes have overtaken this one.
-                continue
+                if new_keys > 0:  # Newer writes have overtaken this one, or this machine's clock is slow.
+                    headers["Idempotency-Key"], new_keys = str(uuid7()), new_keys - 1
+                    continue
             if response.code < 500:
                 return response.code, answer, response.headers
         except (OSError, http.client.HTTPException) as error:

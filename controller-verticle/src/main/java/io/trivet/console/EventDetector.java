@@ -80,6 +80,9 @@ final class EventDetector {
             }
         } else if (isHealthy(node) && REPORTED.equals(failedDatabases.remove(name))) {
             add(Kind.RECOVERY, name, "The database of " + name + " answers again.");
+        } else if (!REPORTED.equals(failedDatabases.get(name))) {
+            // The next process of this worker gets the full time to start.
+            failedDatabases.remove(name);
         }
     }
 

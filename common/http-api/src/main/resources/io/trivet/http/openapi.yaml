@@ -2376,7 +2376,8 @@ components:
           minimum: 1
           description: >-
             The number of the acquisition. Always send it: without it, the condition also holds if a delayed request has
-            given the lease its lock again. It is ignored until the upgrade from 1.0 is finalized.
+            given the lease its lock again. A node of 1.0 rejects it, and other nodes ignore it until that upgrade is
+            finalized.
         prefix: { type: string, default: locks/, description: The prefix with which the lock was acquired }
     TransactionOperation:
       type: object
