@@ -3,6 +3,7 @@ package io.trivet.cli;
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
+import io.trivet.api.ListOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.vertx.core.Future;
@@ -216,7 +217,8 @@ final class KeyCommands {
                         "--prefix must not be empty, and takes neither --if-match nor --idempotency-key.");
             }
             if (dryRun) {
-                long listed = ListKeysCommand.forEachKey(client, key, false, Long.MAX_VALUE, entry -> {
+                ListOptions withoutValues = new ListOptions().setValues(false);
+                long listed = ListKeysCommand.forEachKey(client, key, withoutValues, Long.MAX_VALUE, entry -> {
                     if (shared.json()) {
                         streams.printJson(EntryFormat.json(entry));
                     } else {

@@ -23,6 +23,9 @@ final class ListKeysCommand extends ClientCommand {
     @Option(names = "--values", description = "Also prints the values.")
     private boolean values;
 
+    @Option(names = "--conflicts", description = "Lists only the keys that linked sites wrote concurrently.")
+    private boolean conflicts;
+
     @Option(names = "--limit", paramLabel = "N", description = "Stops after this many keys.")
     private long limit = Long.MAX_VALUE;
 
@@ -39,13 +42,12 @@ final class ListKeysCommand extends ClientCommand {
         if (exact && (values || shared.json() || streams.outputIsTerminal())) {
             throw CliFailure.usage("--null needs a pipe or a file, and cannot be combined with --values or JSON.");
         }
-        forEachKey(client, prefix, values, limit, this::print);
+        forEachKey(client, prefix, new ListOptions().setValues(values).setOnlyConflicts(conflicts), limit, this::print);
         return 0;
     }
 
     /** Returns the number of keys. */
-    static long forEachKey(TrivetClient client, String prefix, boolean values, long limit, Consumer<KeyValue> action) {
-        ListOptions options = new ListOptions().setValues(values);
+    static long forEachKey(TrivetClient client, String prefix, ListOptions options, long limit, Consumer<KeyValue> action) {
         long left = limit;
         do {
             KeyPage page = client.list(prefix, options.setLimit((int) Math.min(left, PAGE_KEYS)))

@@ -48,8 +48,8 @@ public interface KeyValue {
     Optional<Instant> expiresAt();
 
     /**
-     * Returns how many further {@link KeyVersions versions} linked sites have written concurrently; normally 0. Only
-     * the read of a single key reports it.
+     * Returns how many further {@link KeyVersions versions} linked sites have written concurrently; normally 0. The
+     * read of a single key reports it. A list with values or of conflicts reports it unless it is 0.
      */
     OptionalInt conflicts();
 }

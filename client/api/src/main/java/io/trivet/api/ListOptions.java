@@ -7,6 +7,7 @@ public final class ListOptions {
     private String after;
     private int limit = 100;
     private boolean values = true;
+    private boolean onlyConflicts;
     private Duration timeout;
 
     /** Creates the default options. */
@@ -17,6 +18,7 @@ public final class ListOptions {
         after = other.after;
         limit = other.limit;
         values = other.values;
+        onlyConflicts = other.onlyConflicts;
         timeout = other.timeout;
     }
 
@@ -50,6 +52,17 @@ public final class ListOptions {
     /** Includes or leaves out the values. They are included by default. */
     public ListOptions setValues(boolean values) {
         this.values = values;
+        return this;
+    }
+
+    /** Returns whether the list has only keys with a conflict. */
+    public boolean isOnlyConflicts() {
+        return onlyConflicts;
+    }
+
+    /** Lists only the keys that linked sites wrote concurrently. A page may then be empty, although more follow. */
+    public ListOptions setOnlyConflicts(boolean onlyConflicts) {
+        this.onlyConflicts = onlyConflicts;
         return this;
     }
 

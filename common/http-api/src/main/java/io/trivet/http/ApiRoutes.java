@@ -138,7 +138,7 @@ final class ApiRoutes {
                 "ttl",
                 "max");
         data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "max", "acks", "timeout");
-        data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "timeout");
+        data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "conflicts", "timeout");
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");
         data(GET, "/v1/count", prefixes::count, "prefix", "after", "timeout");

@@ -272,6 +272,12 @@ paths:
           in: query
           description: Include the values
           schema: { type: boolean, default: false }
+        - name: conflicts
+          in: query
+          description: |
+            Only keys that linked sites wrote concurrently. One request searches up to 1,000 keys, so a page may be
+            empty and still have `next`.
+          schema: { type: boolean, default: false }
         - $ref: '#/components/parameters/Timeout'
       responses:
         '200':
@@ -2242,6 +2248,9 @@ components:
         type: { type: string }
         modified_at: { type: string, format: date-time }
         expires_at: { type: string, format: date-time }
+        conflicts:
+          type: integer
+          description: The number of further versions, if there are any and the request has `conflicts` or `values`
         value: { $ref: '#/components/schemas/Value' }
     Lease:
       type: object

@@ -2,6 +2,7 @@ package io.trivet.http;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
@@ -84,7 +85,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
                         value.length(),
                         state.expiresAt(),
                         state.writtenAt(),
-                        Optional.of(value.bytes()).filter(bytes -> values)));
+                        values ? ListedKey.Payload.of(value.bytes(), state.clock().shared()) : ListedKey.Payload.NONE));
             }
         }
         return items;

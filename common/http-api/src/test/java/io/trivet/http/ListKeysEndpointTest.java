@@ -3,6 +3,12 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.TestVersions;
+import io.trivet.core.sites.Version;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -74,6 +80,39 @@ class ListKeysEndpointTest {
         assertEquals("héllo", keys.getJsonObject(0).getJsonObject("value").getString("text"));
         String base64 = keys.getJsonObject(1).getJsonObject("value").getString("base64");
         assertEquals(Base64.getEncoder().encodeToString(bytes), base64);
+    }
+
+    /** Gives the key a further version from another site. */
+    private static void addConflict(String key, long expiresAt) {
+        KeyState.Content.Value value = new KeyState.Content.Value(Bytes.utf8("v"), "text/plain");
+        Bytes shared = TestVersions.conflict(
+                new Version(new SiteId("eu", 1), 1, 9, KeyState.NEVER, value),
+                new Version(new SiteId("us", 1), 1, 8, expiresAt, value));
+        SERVER.workers.states.compute(
+                Bytes.utf8(key),
+                (any, state) -> new KeyState(
+                        value, state.etag(), 1, KeyState.NEVER, 9, new KeyClock(1, shared), state.recent()));
+    }
+
+    @Test
+    void aSearchForConflictsReadsOnePageForEachRequest() {
+        store(4);
+        KeyState plain = SERVER.workers.states.get(Bytes.utf8("k100"));
+        IntStream.range(0, 1_000).forEach(i -> SERVER.workers.states.put(Bytes.utf8("a" + i), plain));
+        addConflict("k100", KeyState.NEVER);
+        addConflict("k101", 1);
+        addConflict("k102", KeyState.NEVER);
+
+        JsonObject first = SERVER.get("/v1/kv?conflicts=true").is(200).json();
+        assertTrue(first.getJsonArray("keys").isEmpty() && first.containsKey("next"), first::encode);
+        for (int limit : new int[] {1, 2, 3}) {
+            assertEquals(List.of("k100", "k102"), walk("/v1/kv?conflicts=true&limit=" + limit, "keys"));
+        }
+        JsonArray keys = SERVER.get("/v1/kv?conflicts=true&prefix=k&limit=1").json().getJsonArray("keys");
+        assertEquals(1, keys.size());
+        assertEquals(1, keys.getJsonObject(0).getInteger("conflicts"));
+        assertTrue(!keys.getJsonObject(0).containsKey("value"), keys::encode);
+        SERVER.get("/v1/kv?conflicts=yes").is(400);
     }
 
     @Test

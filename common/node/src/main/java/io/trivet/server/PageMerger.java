@@ -74,6 +74,6 @@ final class PageMerger {
                 item.size(),
                 item.expiresAt(),
                 item.writtenAt(),
-                item.value());
+                item.payload());
     }
 }

@@ -35,6 +35,10 @@ final class LinkedSitesConsoleIT {
                 assertThat(page.locator("[data-version=eu]")).containsText("ripe");
                 assertThat(page.locator("[data-version=us]")).containsText("sour");
             }
+            for (Page page : List.of(eu, us)) {
+                page.check("#only-conflicts");
+                assertThat(page.locator(".keys li")).hasText(new String[] {"shared/plum2 versions"});
+            }
             new ConsoleScreen(eu).screenshot("sites-conflict");
             new ConsoleScreen(us).screenshot("sites-phone");
 
@@ -42,6 +46,8 @@ final class LinkedSitesConsoleIT {
             for (Page page : List.of(eu, us)) {
                 assertThat(page.locator(".conflict")).isHidden();
                 assertThat(page.locator("#value")).hasValue("ripe");
+                page.press("#prefix", "Enter");
+                assertThat(page.getByText("None of these keys has a conflict.")).isVisible();
                 chromium.close(page);
             }
         }

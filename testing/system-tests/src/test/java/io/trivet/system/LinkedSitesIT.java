@@ -123,6 +123,9 @@ class LinkedSitesIT {
                         .orElseThrow()
                         .conflicts()
                         .orElseThrow());
+        String conflicts = us.run("trivet list shared/p --conflicts -o json").exits(0).output();
+        assertTrue(conflicts.matches("(?s)(?=.*shared/plum).*\"conflicts\": ?1.*"), conflicts);
+        assertEquals("", us.run("trivet list private --conflicts").exits(0).output());
         assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
         assertDeclined("needs-home", us.client().increment(KEY, 1));
         assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());

@@ -167,7 +167,8 @@ final class KeyRequests {
                 .with("prefix", Objects.requireNonNull(prefix, "prefix"))
                 .with("after", options.getAfter())
                 .with("limit", Integer.toString(options.getLimit()))
-                .with("values", Boolean.toString(options.isValues()));
+                .with("values", Boolean.toString(options.isValues()))
+                .with("conflicts", options.isOnlyConflicts() ? "true" : null);
         return new NodeRequest<>(HttpMethod.GET, uri, Kind.SLOW, response -> {
             JsonObject page = response.json();
             List<KeyValue> entries = page.getJsonArray("keys").stream()

@@ -50,7 +50,7 @@ final class StoredValue implements KeyValue {
         fencingNumber = json.getLong("fencing_number", 0L);
         modifiedAt = json.getString("modified_at");
         expiresAt = json.getString("expires_at");
-        conflicts = OptionalInt.empty();
+        conflicts = json.containsKey("conflicts") ? OptionalInt.of(json.getInteger("conflicts")) : OptionalInt.empty();
     }
 
     static Buffer decode(JsonObject value) {

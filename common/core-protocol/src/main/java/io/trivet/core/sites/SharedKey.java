@@ -89,6 +89,15 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
         return stored(state).map(stored -> stored.toRow(state));
     }
 
+    /** Counts the unexpired versions that a row stores besides its value. */
+    public static long conflicts(Bytes shared, long wallClockMillis) {
+        return shared.isEmpty()
+                ? 0
+                : SiteCodec.decodeStored(shared).hidden().versions().stream()
+                        .filter(version -> !version.isExpired(wallClockMillis))
+                        .count();
+    }
+
     private static Optional<StoredVersions> stored(KeyState state) {
         return Optional.of(state.clock().shared())
                 .filter(bytes -> !bytes.isEmpty())

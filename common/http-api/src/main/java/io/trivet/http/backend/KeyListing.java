@@ -2,7 +2,9 @@ package io.trivet.http.backend;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.sites.SharedKey;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +33,7 @@ public interface KeyListing {
      *
      * @param size the size of the value in bytes
      * @param expiresAt epoch milliseconds, or {@link KeyState#NEVER}
-     * @param value present if the query asked for values
+     * @param payload empty unless the query asked for values
      */
     record Item(
             Bytes key,
@@ -41,7 +43,17 @@ public interface KeyListing {
             int size,
             long expiresAt,
             long writtenAt,
-            Optional<Bytes> value) {}
+            ListedKey.Payload payload) {
+
+        public Optional<Bytes> value() {
+            return payload.value();
+        }
+
+        /** Returns the number of further versions from linked sites. It is 0 unless the query asked for values. */
+        public long conflicts(long wallClockMillis) {
+            return SharedKey.conflicts(payload.shared(), wallClockMillis);
+        }
+    }
 
     /**
      * Keys in byte order.

@@ -31,6 +31,8 @@ import java.util.function.Function;
 
 /** Reads, writes and lists keys at {@code /v1/kv}, where values are raw bytes. */
 public final class KeyEndpoints {
+    private static final int MAX_LIST_KEYS = 1_000;
+
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
     private static final Set<String> TOUCH_PARAMETERS = Set.of(TOUCH, "ttl", "timeout");
@@ -144,18 +146,23 @@ public final class KeyEndpoints {
     /** Lists keys in byte order. The list is not a snapshot, not even within a page. */
     public Future<ApiResponse> list(ApiRequest request) {
         Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
-        ListParameters parameters = ListParameters.of(request.query(), 100, 1_000);
-        return service.list(request.caller(), prefix, parameters, service.timeoutMillis(request))
+        ListParameters asked = ListParameters.of(request.query(), 100, MAX_LIST_KEYS);
+        boolean onlyConflicts = ListParameters.flag(request.query(), "conflicts");
+        // Workers send the versions only with the values. One request searches one page, which bounds its cost.
+        ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
+        long now = service.wallClock();
+        return service.list(request.caller(), prefix, searched, service.timeoutMillis(request))
+                .map(page -> onlyConflicts ? page.filter(item -> item.conflicts(now) > 0, asked.limit()) : page)
                 .map(page -> {
                     JsonArray keys = new JsonArray();
-                    page.items().forEach(item -> keys.add(toJson(item)));
+                    page.items().forEach(item -> keys.add(toJson(item, asked.values(), item.conflicts(now))));
                     JsonObject json = new JsonObject().put("keys", keys);
                     page.next().ifPresent(token -> json.put("next", token));
                     return ApiResponse.json(200, json);
                 });
     }
 
-    private static JsonObject toJson(Item item) {
+    private static JsonObject toJson(Item item, boolean withValue, long conflicts) {
         JsonObject json = new JsonObject()
                 .put("key", item.key().text())
                 .put("version", item.version())
@@ -166,7 +173,10 @@ public final class KeyEndpoints {
         if (item.expiresAt() != KeyState.NEVER) {
             json.put("expires_at", instant(item.expiresAt()));
         }
-        item.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));
+        if (conflicts > 0) {
+            json.put("conflicts", conflicts);
+        }
+        item.value().filter(any -> withValue).ifPresent(value -> json.put("value", ValueJson.tagged(value)));
         return json;
     }
 

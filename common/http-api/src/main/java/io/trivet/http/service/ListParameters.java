@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The query parameters that select one page of a listing.
@@ -25,7 +26,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return new ListParameters(
                 query.get("after").map(ListParameters::decodeToken).orElse(Bytes.EMPTY),
                 query.get("limit").map(text -> limit(text, maxLimit)).orElse(defaultLimit),
-                query.get("values").map(ListParameters::parseValuesFlag).orElse(false));
+                flag(query, "values"));
     }
 
     KeyListing.Query query(Bytes prefix, int bytes, long timeoutMillis) {
@@ -59,11 +60,11 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return (int) RequestFieldParser.integer("limit", text, 1, max);
     }
 
-    public static boolean parseValuesFlag(String text) {
-        return switch (text) {
+    public static boolean flag(QueryParameters query, String name) {
+        return switch (query.get(name).orElse("false")) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw malformed("'values' must be true or false.");
+            default -> throw malformed("'" + name + "' must be true or false.");
         };
     }
 
@@ -81,6 +82,14 @@ public record ListParameters(Bytes after, int limit, boolean values) {
             }
             Item last = items.get(items.size() - 1);
             return new ResultPage(items, Optional.of(encodeToken(last.key())));
+        }
+
+        /** Keeps the first matching items. The result may be empty, and still have a next page. */
+        public ResultPage filter(Predicate<Item> wanted, int limit) {
+            List<Item> kept = items.stream().filter(wanted).limit(limit + 1L).toList();
+            return kept.size() <= limit
+                    ? new ResultPage(kept, next)
+                    : new ResultPage(kept.subList(0, limit), Optional.of(encodeToken(kept.get(limit - 1).key())));
         }
     }
 

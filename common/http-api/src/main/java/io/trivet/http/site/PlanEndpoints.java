@@ -13,6 +13,7 @@ import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.ListParameters;
 import io.vertx.core.Future;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -78,7 +79,7 @@ public final class PlanEndpoints {
     }
 
     private Future<SiteOffer> change(ApiRequest request, UnaryOperator<SiteOffer> change) {
-        boolean keepKeys = wantsToKeepKeys(request);
+        boolean keepKeys = ListParameters.flag(request.query(), "keep_keys");
         return records.offer()
                 .compose(stored -> {
                     SiteOffer before = stored.value();
@@ -92,14 +93,6 @@ public final class PlanEndpoints {
                                     .map(after);
                 })
                 .recover(SiteAccess::unavailable);
-    }
-
-    private static boolean wantsToKeepKeys(ApiRequest request) {
-        String text = request.query().get("keep_keys").orElse("false");
-        if (!text.matches("true|false")) {
-            throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'keep_keys' must be true or false.");
-        }
-        return Boolean.parseBoolean(text);
     }
 
     /** Other sites read and write the shared keys, so the operator must be allowed to do both. */

@@ -7,12 +7,14 @@ import { may } from "./user.js";
 
 const PAGE_SIZE = 50;
 const PROBE_PREFIX = "trivet-console/";
-// Pages that contain only probe keys are skipped, up to this many in a row.
+// Pages without a visible key are skipped, up to this many in a row.
 const MAX_SKIPPED_PAGES = 20;
 
 export function keyList(store, root, onChoose) {
   const input = h("input", { type: "search", id: "prefix", placeholder: "All keys that begin with …", autocomplete: "off", spellcheck: "false" });
   const keyInput = h("input", { type: "text", id: "new-key", placeholder: "A key, such as plum", autocomplete: "off", spellcheck: "false" });
+  const conflicts = h("input", { type: "checkbox", id: "only-conflicts", onchange: find });
+  const filter = h("label", { class: "only-conflicts small", hidden: true }, conflicts, "Only conflicts between sites");
   const list = h("ul", { class: "keys" });
   const note = h("p", { class: "soft small", role: "status" });
   const more = h("button", { type: "button", hidden: true }, "More");
@@ -22,7 +24,10 @@ export function keyList(store, root, onChoose) {
   show(root,
     h("form", { class: "line", onsubmit: open }, h("label", { for: "new-key" }, "Open a key"), keyInput, h("button", {}, "Open")),
     h("form", { class: "line", onsubmit: find }, h("label", { for: "prefix" }, "Find keys"), input, h("button", {}, "Find")),
-    list, more, note);
+    filter, list, more, note);
+  store.on(["sites"], () => {
+    filter.hidden = store.get("sites").plan === undefined && !conflicts.checked;
+  });
   more.addEventListener("click", () => load(next));
   store.on(["user"], () => {
     if (!may(store, "read", input.value)) {
@@ -57,6 +62,9 @@ export function keyList(store, root, onChoose) {
     if (input.value === "") {
       query.delete("prefix");
     }
+    if (conflicts.checked) {
+      query.set("conflicts", "true");
+    }
     try {
       const page = await json(`/v1/kv?${query}`);
       if (requestNumber !== latestRequest) {
@@ -70,7 +78,9 @@ export function keyList(store, root, onChoose) {
         await load(next, pages - 1);
         return;
       }
-      note.textContent = list.childElementCount > 0 || next !== undefined ? ""
+      note.textContent = list.childElementCount > 0 ? ""
+        : next !== undefined ? "Nothing was found so far. Press More to search on."
+        : conflicts.checked ? "None of these keys has a conflict."
         : input.value !== "" ? "No key has this prefix." : "There are no keys yet. Open any key and save a value.";
     } catch (failure) {
       if (requestNumber === latestRequest) {
@@ -79,9 +89,10 @@ export function keyList(store, root, onChoose) {
     }
   }
 
-  function item({ key, version, size }) {
+  function item({ key, version, size, conflicts: others }) {
+    const detail = others === undefined ? `version ${version}, ${formatSize(size)}` : `${others + 1} versions`;
     return h("li", {}, h("button", { type: "button", onclick: () => onChoose(key) },
-      h("span", { class: "mono" }, key), h("span", { class: "soft small" }, `version ${version}, ${formatSize(size)}`)));
+      h("span", { class: "mono" }, key), h("span", { class: "soft small" }, detail)));
   }
 
   return { refresh: find };
