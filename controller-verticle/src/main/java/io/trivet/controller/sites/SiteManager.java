@@ -125,6 +125,7 @@ public final class SiteManager {
                         .toList())
                 .map(all -> PlanAgreement.agree(wanted, offers))
                 .recover(cause -> PlanAgreement.adopt(own, offers.values())
+                        .or(() -> PlanAgreement.yieldHomes(own, offers.values()))
                         .map(Future::succeededFuture)
                         .orElseGet(() -> Future.failedFuture(cause)));
     }

@@ -15,6 +15,7 @@ import io.trivet.api.WriteOptions;
 import io.trivet.client.Batch;
 import io.trivet.client.Lease;
 import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.sites.SiteUnderTest;
@@ -88,9 +89,9 @@ class LinkedSitesIT {
         List.of(eu, us).forEach(site -> SiteWriter.assertNothingLost(site, writers));
         progress.log("Both sites are equal, and nothing is lost: %s.", writers);
 
+        removeTheHome();
         us.client().admin().leaveSites().await();
         assertTrue(us.client().deletePrefix("home/").await() > 0);
-        eu.awaitLink("down");
         assertEquals("3", eu.values("home/a").get("home/a"));
     }
 
@@ -188,6 +189,17 @@ class LinkedSitesIT {
                         .versions()
                         .get(0)
                         .site());
+    }
+
+    /** The operator removes the home while it still runs, and tells only the other site. */
+    private void removeTheHome() {
+        eu.removeOtherSite();
+        Waits.awaitInCluster(() -> us.client()
+                .put("home/b", "1")
+                .map(false)
+                .otherwise(cause -> cause instanceof NotAtHomeException moved && moved.homeUrls().equals(eu.urls()))
+                .await());
+        Waits.awaitInCluster(() -> eu.client().put("home/b", "2").map(true).otherwise(false).await());
     }
 
     private static Set<String> versions(SiteUnderTest site) {

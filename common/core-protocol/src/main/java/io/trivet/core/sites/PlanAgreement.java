@@ -73,6 +73,37 @@ public final class PlanAgreement {
         return newer;
     }
 
+    /**
+     * Returns the plan with which this site stops being a home, if a linked site has removed it and has chosen another
+     * home (L15). A site that has only left shares nothing, so it takes no home away.
+     */
+    public static Optional<SitePlan> yieldHomes(SiteOffer own, Collection<SiteOffer> offers) {
+        SitePlan plan = own.plan();
+        Optional<SiteId> self = plan.siteOf(own.proposal().cluster());
+        SortedMap<String, Optional<String>> homes = plan.homes();
+        for (SiteOffer offer : offers) {
+            SitePlan theirs = offer.plan();
+            Optional<SiteId> other = theirs.siteOf(offer.proposal().cluster()).filter(plan.sites()::containsKey);
+            if (other.isPresent() && self.filter(theirs::hasRemoved).isPresent()) {
+                plan.prefixes().stream()
+                        .filter(prefix -> prefix.home().equals(self))
+                        .forEach(prefix -> newHome(prefix, plan, theirs, other.get())
+                                .ifPresent(home -> homes.put(prefix.start().text(), Optional.of(home.name()))));
+            }
+        }
+        Map<String, String> clusters = new TreeMap<>();
+        plan.sites().forEach((site, cluster) -> clusters.put(site.name(), cluster));
+        return homes.equals(plan.homes()) ? Optional.empty() : Optional.of(plan.next(clusters, homes));
+    }
+
+    /** The removed site may not know the new home. It then sends its clients to the remover, which does. */
+    private static Optional<SiteId> newHome(SitePlan.Prefix prefix, SitePlan own, SitePlan theirs, SiteId remover) {
+        return theirs.prefixOf(prefix.start())
+                .filter(same -> same.sharedIn() == prefix.sharedIn())
+                .flatMap(SitePlan.Prefix::home)
+                .map(home -> own.sites().containsKey(home) ? home : remover);
+    }
+
     /** A site that has gone on without the others has purged tombstones that they lack. It must join again (L10). */
     private static SortedMap<SiteId, String> remaining(SitePlan newest, Map<String, SiteOffer> offers) {
         SortedMap<SiteId, String> sites = new TreeMap<>(newest.sites());

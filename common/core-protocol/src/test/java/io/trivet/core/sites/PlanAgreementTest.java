@@ -96,6 +96,57 @@ class PlanAgreementTest {
         assertAgreed("3 [eu.3, us.1]");
     }
 
+    private Optional<SitePlan> yieldHomes(String site) {
+        return PlanAgreement.yieldHomes(offers.get(site), offers.values());
+    }
+
+    @Test
+    void aRemovedHomeYieldsOnceAndMustStillLeave() {
+        propose("us", "2", "us", "us");
+        assertEquals(Optional.empty(), yieldHomes("eu"));
+        agree("us");
+        SitePlan yielded = yieldHomes("eu").orElseThrow();
+        assertEquals(Map.of("locks/", Optional.of("us")), yielded.homes());
+        offers.put("eu", new SiteOffer(yielded, offers.get("eu").proposal()));
+        assertEquals(Optional.empty(), yieldHomes("eu"));
+
+        proposeAtBoth("eu");
+        assertWaits("eu", "was unlinked");
+        assertWaits("us", "was unlinked");
+        offers.put("eu", offers.get("eu").alone("1"));
+        proposeAtBoth("eu");
+        assertAgreed("4 [eu.4, us.1]");
+    }
+
+    @Test
+    void aReplacedHomeDoesNotYieldToItsOwnName() {
+        SiteOffer replaced = offers.remove("eu");
+        propose("eu", "3", "eu", "eu", "us");
+        assertAgreed("2 [eu.2, us.1]");
+        offers.put("eu", replaced);
+        assertEquals(
+                Map.of("locks/", Optional.of("us")),
+                yieldHomes("eu").orElseThrow().homes());
+    }
+
+    @Test
+    void aSiteThatHasLeftTakesNoHomeAway() {
+        offers.put("us", offers.get("us").alone("2"));
+        assertEquals(Optional.empty(), yieldHomes("eu"));
+        propose("us", "2", "us", "us");
+        agree("us");
+        assertEquals(Optional.empty(), yieldHomes("eu"));
+    }
+
+    @Test
+    void aRemovedSiteTakesNoHomeAway() {
+        propose("eu", "1", "eu", "eu");
+        propose("us", "2", "us", "us");
+        agree("eu");
+        agree("us");
+        assertEquals(Optional.empty(), yieldHomes("eu"));
+    }
+
     @Test
     void aSiteThatHasLeftUnnoticedGetsANewId() {
         offers.put("us", offers.get("us").alone("2"));

@@ -165,7 +165,11 @@ final class SiteMutants {
                     "L13: a token names the current round", in("CausalRequest").replace("round + 1", "round")),
             Mutant.of(
                     "L14: a read does not wait for the row's causes",
-                    in("CausalRequest").replace("plan.hasRemoved(round.getKey())", "true")));
+                    in("CausalRequest").replace("plan.hasRemoved(round.getKey())", "true")),
+            Mutant.of(
+                    "L15: a removed home keeps writing",
+                    Scenario.REMOVED_HOME_WRITES,
+                    in("PlanAgreement").replace("homes.equals(plan.homes())", "true")));
 
     private SiteMutants() {}
 }

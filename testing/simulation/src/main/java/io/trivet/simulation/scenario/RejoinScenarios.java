@@ -3,12 +3,15 @@ package io.trivet.simulation.scenario;
 import static io.trivet.simulation.scenario.ScriptedCluster.A;
 
 import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.WriteReply;
 import io.trivet.core.link.FeedCursor;
 import io.trivet.core.link.FeedPage;
 import io.trivet.core.link.FeedRequest;
 import io.trivet.core.link.LaneFeeds;
+import io.trivet.core.sites.PartitionSharing;
 import io.trivet.core.sites.PlanAgreement;
 import io.trivet.core.sites.PulledRow;
 import io.trivet.core.sites.SiteId;
@@ -17,13 +20,14 @@ import io.trivet.core.sites.SitePlan;
 import io.trivet.core.sites.SiteProposal;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Schedules in which a site returns with an old copy of a key that the other site has deleted and purged (L10). The
- * script plays the operators, the controllers and the links of both sites.
+ * Schedules in which a site is removed or restored. Most bring an old copy of a key that the other site has deleted and
+ * purged (L10). The script plays the operators, the controllers and the links of both sites.
  */
 final class RejoinScenarios {
     private static final String KEY = "k";
@@ -66,6 +70,27 @@ final class RejoinScenarios {
         return sites.rejoin(sites.us, KEY, "b");
     }
 
+    /** The home eu is removed, and keeps running. Its controller then reads the offer of the new home (L15). */
+    static Optional<String> removedHomeWrites() {
+        Site eu = new Site("eu", "1");
+        Site us = new Site("us", "2");
+        linkWithHome(eu, eu, us);
+        linkWithHome(us, us);
+        PlanAgreement.yieldHomes(eu.offer(), List.of(us.offer())).ifPresent(eu::follow);
+        return us.increment().isDecline() == eu.increment().isDecline()
+                ? Optional.of("the key does not have exactly one home")
+                : Optional.empty();
+    }
+
+    private static void linkWithHome(Site home, Site... sites) {
+        propose(List.of(sites), new TreeMap<>(Map.of(KEY, Optional.of(home.name))));
+        List.of(sites).forEach(site -> site.agree(sites));
+        PartitionSharing.Receipt receipt = new PartitionSharing.Receipt(Ballot.NONE, 1);
+        for (SiteId other : home.plan.sitesBesides(home.id())) {
+            home.await(home.feeds.handle(new FeedRequest.Acknowledge(0, home.plan.hash(), other, receipt)));
+        }
+    }
+
     private void removeUsAndPurge() {
         propose(List.of(eu), KEY);
         eu.agree(eu);
@@ -87,10 +112,14 @@ final class RejoinScenarios {
     }
 
     private static void propose(List<Site> sites, String... prefixes) {
-        SortedMap<String, List<String>> urls = new TreeMap<>();
-        sites.forEach(site -> urls.put(site.name, List.of()));
         SortedMap<String, Optional<String>> homes = new TreeMap<>();
         List.of(prefixes).forEach(prefix -> homes.put(prefix, Optional.empty()));
+        propose(sites, homes);
+    }
+
+    private static void propose(List<Site> sites, SortedMap<String, Optional<String>> homes) {
+        SortedMap<String, List<String>> urls = new TreeMap<>();
+        sites.forEach(site -> urls.put(site.name, List.of()));
         sites.forEach(site -> site.store(new SiteProposal(site.name, site.identity, urls, homes)));
     }
 
@@ -118,8 +147,16 @@ final class RejoinScenarios {
 
         void agree(Site... sites) {
             SortedMap<String, SiteOffer> offers = new TreeMap<>();
-            List.of(sites).forEach(site -> offers.put(site.name, new SiteOffer(site.plan, site.proposal)));
-            plan = PlanAgreement.agree(proposal, offers);
+            List.of(sites).forEach(site -> offers.put(site.name, site.offer()));
+            follow(PlanAgreement.agree(proposal, offers));
+        }
+
+        SiteOffer offer() {
+            return new SiteOffer(plan, proposal);
+        }
+
+        void follow(SitePlan next) {
+            plan = next;
             await(feeds.handle(new FeedRequest.Install(0, plan, id())));
         }
 
@@ -134,8 +171,12 @@ final class RejoinScenarios {
                     .isPresent();
         }
 
-        void execute(Operation.Action action) {
-            await(leader.execute(0, KEY, action));
+        WriteReply increment() {
+            return ((OperationOutcome.Done) execute(new Operation.Action.Increment(1))).reply();
+        }
+
+        OperationOutcome execute(Operation.Action action) {
+            return await(leader.execute(0, KEY, action)).outcome();
         }
 
         private SiteId id() {

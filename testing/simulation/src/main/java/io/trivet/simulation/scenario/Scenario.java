@@ -45,7 +45,8 @@ public enum Scenario {
     PAGE_OF_PREVIOUS_PLAN(() -> SiteScenarios.latePage(true)),
     RESTORED_WITH_SHARED_KEYS(RejoinScenarios::restoredWithSharedKeys),
     REMOVED_SITE_RETURNS(RejoinScenarios::removedSiteReturns),
-    REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan);
+    REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan),
+    REMOVED_HOME_WRITES(RejoinScenarios::removedHomeWrites);
 
     private final Supplier<Optional<String>> script;
 

@@ -75,10 +75,20 @@ public final class SiteUnderTest implements AutoCloseable {
         applyPlan(other, site -> List.of("https://127.0.0.1:1"), home, "down");
     }
 
+    /** Makes this the only site of the plan, and the home. */
+    public void removeOtherSite() {
+        client.admin()
+                .applySitePlan(plan(JsonObject.of(name, urls()), name), name, false)
+                .await();
+    }
+
+    private static JsonObject plan(JsonObject sites, String home) {
+        return JsonObject.of(
+                "sites", sites, "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
+    }
+
     private void applyPlan(SiteUnderTest other, Function<SiteUnderTest, List<String>> urls, String home, String state) {
-        JsonObject plan = JsonObject.of(
-                "sites", JsonObject.of(name, urls.apply(this), other.name, urls.apply(other)),
-                "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
+        JsonObject plan = plan(JsonObject.of(name, urls.apply(this), other.name, urls.apply(other)), home);
         List<SiteUnderTest> both = List.of(this, other);
         both.forEach(site ->
                 site.client.admin().applySitePlan(plan, site.name, false).await());
