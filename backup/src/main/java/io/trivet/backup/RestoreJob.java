@@ -7,6 +7,7 @@ import io.trivet.backup.BackupException.Kind;
 import io.trivet.backup.RestoreCounts.Fate;
 import io.trivet.backup.RestoreOptions.Existing;
 import io.trivet.backup.format.BackupEntry;
+import io.trivet.backup.format.BackupHeader;
 import io.trivet.backup.storage.BackupLocation;
 import io.trivet.client.TrivetClient;
 import io.vertx.core.Vertx;
@@ -76,7 +77,7 @@ public final class RestoreJob {
             if (options.existing() == Existing.FAIL && !empty) {
                 requireNoConflicts(new Pass(true, false).run(source));
             }
-            raiseFencingNumbers(backup.contents().header().moment());
+            raiseFencingNumbers(backup.contents().header());
         } catch (BackupException failure) {
             throw failure.followedBy("No key was changed.");
         }
@@ -154,10 +155,11 @@ public final class RestoreJob {
     }
 
     /** The cluster derives the new fencing numbers from its clock, so a late clock would make them too low. */
-    private void raiseFencingNumbers(Instant moment) {
+    private void raiseFencingNumbers(BackupHeader header) {
+        Instant moment = header.moment();
         Instant clusterTime;
         try {
-            clusterTime = Instant.parse(client.admin().prepareRestore().await().getString("time"));
+            clusterTime = Instant.parse(client.admin().prepareRestore(header.planVersion()).await().getString("time"));
         } catch (TrivetException failure) {
             throw new BackupException(Kind.CLUSTER, "Cannot start the restore. " + failure.getMessage());
         }

@@ -16,14 +16,16 @@ import java.util.Objects;
  * @param moment the time at which the cluster had exactly the keys of this backup
  * @param prefix empty for a backup of all keys
  * @param release the release of the node that served the backup
+ * @param planVersion the version of the plan of linked sites, or 0
  */
-public record BackupHeader(String clusterId, Instant moment, String prefix, String release) {
+public record BackupHeader(String clusterId, Instant moment, String prefix, String release, int planVersion) {
     private static final byte[] MAGIC = "TRIVETBK".getBytes(StandardCharsets.US_ASCII);
     private static final int FORMAT_VERSION = 1;
 
     public JsonObject toJson() {
-        return JsonObject.of(
+        JsonObject json = JsonObject.of(
                 "cluster_id", clusterId, "moment", moment.toString(), "prefix", prefix, "release", release);
+        return planVersion == 0 ? json : json.put("plan_version", planVersion);
     }
 
     void write(DataOutput out) throws IOException {
@@ -49,7 +51,8 @@ public record BackupHeader(String clusterId, Instant moment, String prefix, Stri
                     json.getString("cluster_id"),
                     Instant.parse(json.getString("moment")),
                     Objects.requireNonNull(json.getString("prefix")),
-                    json.getString("release"));
+                    json.getString("release"),
+                    json.getInteger("plan_version", 0));
         } catch (RuntimeException malformed) {
             throw new DamagedBackupException("its header is malformed");
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class BackupFormatTest {
     private static final BackupHeader HEADER =
-            new BackupHeader("c0ffee", Instant.parse("2027-01-05T03:00:41.123Z"), "shop/", "1.0.0");
+            new BackupHeader("c0ffee", Instant.parse("2027-01-05T03:00:41.123Z"), "shop/", "1.0.0", 0);
     private static final List<BackupEntry> ENTRIES = List.of(
             new BackupEntry("shop/gr\u00fcn", 7, 0, "text/plain", new byte[] {'h', 'i'}),
             new BackupEntry("shop/empty", 1, 1_900_000_000_000L, "application/octet-stream", new byte[0]));

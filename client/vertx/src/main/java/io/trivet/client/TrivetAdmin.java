@@ -78,6 +78,9 @@ public interface TrivetAdmin {
     /** Raises all future fencing numbers above those of any earlier cluster. This call may take 30 s. */
     Future<JsonObject> prepareRestore();
 
+    /** Also raises the numbers of homes, above those of linked sites whose backup has this version of the plan. */
+    Future<JsonObject> prepareRestore(int planVersion);
+
     /** Prepares the node at this URL for a restart. The URL must be one of the client's addresses. */
     Future<Void> leave(String address);
 

@@ -247,7 +247,7 @@ final class ApiRoutes {
         router.add(Route.of(GET, "/v1/backup", Kind.ADMIN, Privilege.BACKUP, backups::backUp)
                 .withParameters("prefix"));
         router.add(Route.of(POST, "/v1/backup/done", Kind.ADMIN, Privilege.BACKUP, backups::reportDone));
-        admin(POST, "/v1/restore", NO_BODY, backups::prepareRestore, "timeout");
+        admin(POST, "/v1/restore", NO_BODY, backups::prepareRestore, "plan_version", "timeout");
     }
 
     private void addSites() {

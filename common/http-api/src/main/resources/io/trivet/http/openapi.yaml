@@ -1277,6 +1277,10 @@ paths:
         Afterwards, every write gets a fencing number above those of all earlier clusters. No key changes. Then write
         the keys with the batch operation `restore`. You can safely repeat this request.
       parameters:
+        - name: plan_version
+          in: query
+          description: The field of this name in the backup's header. The homes of linked sites continue above it.
+          schema: { type: integer, minimum: 0, maximum: 7000, default: 0 }
         - $ref: '#/components/parameters/Timeout'
       responses:
         '200':

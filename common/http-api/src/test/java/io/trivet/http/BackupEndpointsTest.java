@@ -133,6 +133,14 @@ final class BackupEndpointsTest {
     }
 
     @Test
+    void theBackupOfARestoredClusterKeepsTheVersionOfThePlan() throws IOException, InterruptedException {
+        SERVER.backups = (request, timeout) -> respond(Status.DONE);
+        SERVER.post("/v1/restore?plan_version=5").is(200);
+        String header = frames("/v1/backup").get(0);
+        assertTrue(header.endsWith("\"plan_version\":5}"), header);
+    }
+
+    @Test
     void aReportSetsTheTimeOfTheLastBackup() {
         assertEquals(0, SERVER.metric("backup.last.success.timestamp.seconds"));
         SERVER.post("/v1/backup/done").is(204);

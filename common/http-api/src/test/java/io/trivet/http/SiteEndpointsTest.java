@@ -3,7 +3,11 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.backup.BackupResponse;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SiteOffer;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -70,6 +74,18 @@ class SiteEndpointsTest {
         String plan = SITES + ",'prefixes':{'s':{},'l':{'home':'eu'}}";
         assertSays("waiting", apply(keep, plan).is(200));
         assertSays("waiting", apply("", plan).is(200));
+    }
+
+    @Test
+    void aRestoredSiteOffersAVersionAboveThatOfItsBackup() {
+        SERVER.backups = (request, timeout) -> Future.succeededFuture(BackupResponse.of(BackupResponse.Status.DONE));
+        SERVER.post("/v1/restore?plan_version=7001").is(400);
+        SERVER.post("/v1/restore?plan_version=5").is(200);
+        SERVER.post("/v1/restore").is(200);
+        assertSays("none", SERVER.get("/v1/sites").is(200));
+        apply("?site=eu", SITES + ",'prefixes':{'a':{'home':'eu'}}").is(200);
+        byte[] offer = SERVER.get("/v1/sites/offer?format=1").is(200).body();
+        assertEquals(25, SiteOffer.decode(Bytes.of(offer)).plan().version());
     }
 
     @Test

@@ -180,8 +180,9 @@ class LinkedSitesIT {
         link();
 
         assertTrue(us.client().put("home/a", "3").await().fencingNumber() > fencingNumber);
+        // The backup has version 1 of the plan, and the restored site skips 20 further ones.
         assertEquals(
-                "us.3",
+                "us.22",
                 us.client()
                         .versions("home/a")
                         .await()

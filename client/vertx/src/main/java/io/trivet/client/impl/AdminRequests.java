@@ -119,9 +119,14 @@ final class AdminRequests implements TrivetAdmin {
 
     @Override
     public Future<JsonObject> prepareRestore() {
-        return command(
-                new NodeRequest<>(HttpMethod.POST, new RequestUri("/v1/restore"), Kind.SLOW, NodeResponse::json),
-                Duration.ofSeconds(30));
+        return prepareRestore(0);
+    }
+
+    @Override
+    public Future<JsonObject> prepareRestore(int planVersion) {
+        // Release 1.0.0 rejects this parameter.
+        RequestUri uri = new RequestUri("/v1/restore").with("plan_version", planVersion == 0 ? null : "" + planVersion);
+        return command(new NodeRequest<>(HttpMethod.POST, uri, Kind.SLOW, NodeResponse::json), Duration.ofSeconds(30));
     }
 
     @Override

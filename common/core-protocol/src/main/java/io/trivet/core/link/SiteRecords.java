@@ -14,6 +14,7 @@ import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SitePlan;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -25,6 +26,7 @@ public final class SiteRecords {
 
     private static final Bytes OFFER = key("plan");
     private static final Bytes REPORT = key("report");
+    private static final Bytes RESTORED = key("restored");
 
     private final Function<GatewayRequest, Future<GatewayResult>> gateway;
 
@@ -48,6 +50,24 @@ public final class SiteRecords {
     /** The condition keeps a plan from taking effect after the operator has withdrawn its proposal. */
     public Future<Void> storeOffer(SiteOffer offer, Precondition unchanged) {
         return replace(OFFER, offer.encode(), unchanged);
+    }
+
+    /** Returns the highest version of the plan in any backup that was restored here, or empty without a restore. */
+    public Future<Stored<Optional<Integer>>> restoredVersion() {
+        return read(RESTORED, bytes -> Optional.of(Integer.parseInt(bytes.text())), Optional.empty());
+    }
+
+    public Future<Void> raiseRestoredVersion(int version) {
+        return restoredVersion()
+                .compose(stored -> stored.value.orElse(-1) >= version
+                        ? Future.succeededFuture()
+                        : replace(RESTORED, Bytes.utf8(Integer.toString(version)), stored.unchanged));
+    }
+
+    /** Returns the version of the plan that a backup must note (L16). */
+    public Future<Integer> versionToSave() {
+        return offer().compose(offer -> restoredVersion()
+                .map(restored -> Math.max(offer.value.plan().version(), restored.value.orElse(0))));
     }
 
     public Future<SiteReport> report() {

@@ -20,6 +20,9 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
     private static final long NUMBERS_PER_PLAN = 1L << 40;
     private static final long STEPS_PER_SITE = 1L << 32;
 
+    /** Fits the floor of every restore into the first half of a plan's numbers. */
+    private static final long RESTORE_FLOOR_DIVISOR = FIRST_HOME_NUMBER / (NUMBERS_PER_PLAN / 2);
+
     /**
      * The next state of a row after a merge or an expiry.
      *
@@ -54,9 +57,13 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
                 && condition.ifNoneMatch() instanceof Precondition.Match.NotGiven;
     }
 
-    /** The numbers of a home exceed those of all earlier homes, even if their last writes were lost (L12). */
-    public long fencingFloor() {
-        return isAtHome() ? firstNumberOf(prefix.homeSince()) : 0;
+    /**
+     * The numbers of a home exceed those of all earlier homes, even if their last writes were lost (L12).
+     *
+     * @param restoreFloor tells two restores of one backup apart, which get the same version of the plan (L16)
+     */
+    public long fencingFloor(long restoreFloor) {
+        return isAtHome() ? firstNumberOf(prefix.homeSince()) + restoreFloor / RESTORE_FLOOR_DIVISOR : 0;
     }
 
     /** Two clusters issue the same ballots. Different steps keep the ETag of one site from matching at another. */

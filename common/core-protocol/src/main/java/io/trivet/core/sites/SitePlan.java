@@ -31,6 +31,9 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
     /** A site keeps its own records under this prefix. It is not valid UTF-8, so no client can name these keys. */
     public static final Bytes RESERVED = Bytes.of(new byte[] {(byte) 0xFF});
 
+    /** The lost sites may have changed their plan this often after the backup (L16). */
+    private static final int VERSIONS_AFTER_BACKUP = 20;
+
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
     /**
@@ -74,6 +77,12 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
             nextPrefixes.add(nextPrefix(Bytes.utf8(start), site, nextPrefixes));
         });
         return new SitePlan(version + 1, nextSites, nextPrefixes);
+    }
+
+    /** Skips the versions that the lost sites have used, because a home's fencing numbers follow from them (L16). */
+    public SitePlan afterRestore(int savedVersion) {
+        int used = Math.min(savedVersion + VERSIONS_AFTER_BACKUP, MAX_VERSION);
+        return isEmpty() && version < used ? new SitePlan(used, sites, prefixes) : this;
     }
 
     private SiteId nextId(String name, String cluster) {

@@ -6,6 +6,7 @@ import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.sites.SitePlan;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
@@ -16,6 +17,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.site.SiteAccess;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import java.util.function.Function;
 /** Serves the requests of {@code trivet backup} and {@code trivet restore}. */
 public final class BackupEndpoints {
     private static final String STREAM_TYPE = "application/vnd.trivet.backup-stream";
+    private static final String PLAN_VERSION = "plan_version";
     private static final int MAX_RUNNING = 2;
     private static final long RESTORE_TIMEOUT_MILLIS = 20_000;
 
@@ -60,11 +63,19 @@ public final class BackupEndpoints {
         Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
         request.caller().requireList(prefix);
         ClusterMap map = ClusterLookup.requireMap(backend.cluster());
+        return SiteAccess.records(backend)
+                .versionToSave()
+                .recover(SiteAccess::unavailable)
+                .map(planVersion -> stream(prefix, map, planVersion));
+    }
+
+    private ApiResponse stream(Bytes prefix, ClusterMap map, int planVersion) {
         int partitions = map.partitions().size();
         JsonObject header = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("partitions", partitions)
-                .put("release", Release.OWN.name());
+                .put("release", Release.OWN.name())
+                .put(PLAN_VERSION, planVersion);
         Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
                 UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
         if (!state.free.tryAcquire()) {
@@ -72,8 +83,7 @@ public final class BackupEndpoints {
                     ProblemType.OVERLOADED,
                     "This node is already sending " + MAX_RUNNING + " backups. Retry later, or use another node.");
         }
-        return Future.succeededFuture(
-                ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, scheduler, state.free::release)));
+        return ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, scheduler, state.free::release));
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */
@@ -85,6 +95,8 @@ public final class BackupEndpoints {
 
     public Future<ApiResponse> prepareRestore(ApiRequest request) {
         long timeoutMillis = RequestFieldParser.timeoutMillis(request.query(), RESTORE_TIMEOUT_MILLIS);
+        int planVersion = (int) RequestFieldParser.integer(
+                PLAN_VERSION, request.query().get(PLAN_VERSION).orElse("0"), 0, SitePlan.MAX_VERSION);
         int partitions =
                 ClusterLookup.requireMap(backend.cluster()).partitions().size();
         Instant now = Instant.ofEpochMilli(backend.wallClock().getAsLong());
@@ -96,6 +108,9 @@ public final class BackupEndpoints {
         JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", now.toString());
         return new FencingFloor(backend.backups(), scheduler, BackupSettings.DEFAULTS)
                 .raise(floor, partitions, timeoutMillis)
+                .compose(raised -> SiteAccess.records(backend)
+                        .raiseRestoredVersion(planVersion)
+                        .recover(cause -> Future.failedFuture("The version of the plan may not be stored.")))
                 .map(raised -> ApiResponse.json(200, result))
                 .recover(cause -> Future.failedFuture(new ProblemException(
                         ProblemType.OUTCOME_UNKNOWN,

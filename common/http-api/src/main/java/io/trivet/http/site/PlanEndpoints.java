@@ -7,6 +7,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
 import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sites.SitePlan;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -45,14 +46,17 @@ public final class PlanEndpoints {
     public Future<ApiResponse> apply(ApiRequest request) {
         PlanParser plan = new PlanParser(request.body());
         String cluster = SiteAccess.local(backend).cluster();
-        return change(request, before -> {
+        return records.restoredVersion()
+                .recover(SiteAccess::unavailable)
+                .compose(restored -> change(request, before -> {
                     String self =
                             request.query().get("site").orElse(before.proposal().self());
                     if (self.isEmpty()) {
                         throw refusal("Say which site of the plan this cluster is, with --site NAME (site=NAME).");
                     }
-                    return new SiteOffer(before.plan(), plan.toProposal(self, cluster));
-                })
+                    SitePlan current = restored.value().map(before.plan()::afterRestore).orElse(before.plan());
+                    return new SiteOffer(current, plan.toProposal(self, cluster));
+                }))
                 .compose(offer -> records.report().otherwise(SiteReport.NONE).map(report -> respond(offer, report)));
     }
 

@@ -10,13 +10,13 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.vertx.core.Future;
 
-/** Gives the endpoints of this package the site's records, and turns their failures into problems. */
-final class SiteAccess {
+/** Gives endpoints the site's records, and turns their failures into problems. */
+public final class SiteAccess {
     static final long TIMEOUT_MILLIS = 3_000;
 
     private SiteAccess() {}
 
-    static SiteRecords records(Backend backend) {
+    public static SiteRecords records(Backend backend) {
         return records(backend, TIMEOUT_MILLIS);
     }
 
@@ -29,7 +29,7 @@ final class SiteAccess {
     }
 
     /** Use this only for steps that change nothing that a client can see. */
-    static <T> Future<T> unavailable(Throwable cause) {
+    public static <T> Future<T> unavailable(Throwable cause) {
         boolean expected = cause instanceof LinkException || cause instanceof UnavailableException;
         return Future.failedFuture(
                 expected

@@ -153,7 +153,7 @@ final class SiteMutants {
                     in("SharedKey").replace("prefix.home().isEmpty() || isAtHome()", "true")),
             Mutant.of(
                     "L12: a new home continues with its own fencing numbers",
-                    in("SharedKey").replace("isAtHome() ? firstNumberOf(prefix.homeSince()) : 0", "0")),
+                    in("SharedKey").remove("firstNumberOf(prefix.homeSince()) +")),
             Mutant.of(
                     "L12: a new row forgets the purged numbers of its home",
                     in("PartitionSharing")
@@ -169,7 +169,15 @@ final class SiteMutants {
             Mutant.of(
                     "L15: a removed home keeps writing",
                     Scenario.REMOVED_HOME_WRITES,
-                    in("PlanAgreement").replace("homes.equals(plan.homes())", "true")));
+                    in("PlanAgreement").replace("homes.equals(plan.homes())", "true")),
+            Mutant.of(
+                    "L16: restored sites go on from the plan of their backup",
+                    Scenario.ALL_SITES_RESTORED,
+                    in("SitePlan").replace("savedVersion + VERSIONS_AFTER_BACKUP", "savedVersion")),
+            Mutant.of(
+                    "L16: a second restore repeats the numbers of the first",
+                    Scenario.ALL_SITES_RESTORED,
+                    in("SharedKey").remove("+ restoreFloor / RESTORE_FLOOR_DIVISOR")));
 
     private SiteMutants() {}
 }

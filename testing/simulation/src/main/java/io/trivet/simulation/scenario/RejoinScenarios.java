@@ -2,6 +2,8 @@ package io.trivet.simulation.scenario;
 
 import static io.trivet.simulation.scenario.ScriptedCluster.A;
 
+import io.trivet.core.backup.FencingFloor;
+import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -19,6 +21,7 @@ import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SitePlan;
 import io.trivet.core.sites.SiteProposal;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +85,26 @@ final class RejoinScenarios {
                 : Optional.empty();
     }
 
+    /** The home moves after the backup. Then all sites are lost, and the backup is restored twice (L16). */
+    static Optional<String> allSitesRestored() {
+        Site eu = new Site("eu", "1");
+        Site us = new Site("us", "2");
+        linkWithHome(eu, eu, us);
+        int savedVersion = eu.plan.version();
+        linkWithHome(us, eu, us);
+        long highest = us.increment().fencingNumber();
+        for (int minute = 1; minute <= 2; minute++) {
+            long floor = FencingFloor.at(Instant.parse("2027-01-01T00:0" + minute + ":00Z").toEpochMilli()).orElseThrow();
+            Site home = new Site("eu", "eu " + minute).restore(savedVersion, floor);
+            linkWithHome(home, home, new Site("us", "us " + minute).restore(savedVersion, floor));
+            if (home.increment().fencingNumber() <= highest) {
+                return Optional.of("a fencing number has not risen after restore " + minute);
+            }
+            highest = home.increment().fencingNumber();
+        }
+        return Optional.empty();
+    }
+
     private static void linkWithHome(Site home, Site... sites) {
         propose(List.of(sites), new TreeMap<>(Map.of(KEY, Optional.of(home.name))));
         List.of(sites).forEach(site -> site.agree(sites));
@@ -136,6 +159,13 @@ final class RejoinScenarios {
             this.name = name;
             this.identity = identity;
             cluster.lead(A);
+        }
+
+        Site restore(int savedVersion, long floor) {
+            Leader partition = leader.replica().activeLeader(0).orElseThrow();
+            await(partition.raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(floor)));
+            plan = plan.afterRestore(savedVersion);
+            return this;
         }
 
         void store(SiteProposal wanted) {

@@ -46,7 +46,8 @@ public enum Scenario {
     RESTORED_WITH_SHARED_KEYS(RejoinScenarios::restoredWithSharedKeys),
     REMOVED_SITE_RETURNS(RejoinScenarios::removedSiteReturns),
     REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan),
-    REMOVED_HOME_WRITES(RejoinScenarios::removedHomeWrites);
+    REMOVED_HOME_WRITES(RejoinScenarios::removedHomeWrites),
+    ALL_SITES_RESTORED(RejoinScenarios::allSitesRestored);
 
     private final Supplier<Optional<String>> script;
 

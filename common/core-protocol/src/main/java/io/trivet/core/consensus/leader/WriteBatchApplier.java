@@ -261,7 +261,7 @@ public final class WriteBatchApplier {
 
     private long nextFencingNumber() {
         long last = Math.max(state.fencingNumber(), fencingFloor);
-        return (shared.isEmpty() ? last : Math.max(last, shared.get().fencingFloor())) + 1;
+        return (shared.isEmpty() ? last : Math.max(last, shared.get().fencingFloor(fencingFloor))) + 1;
     }
 
     private long expiry(long ttlMillis) {
