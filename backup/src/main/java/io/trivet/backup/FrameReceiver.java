@@ -70,7 +70,12 @@ final class FrameReceiver {
                 case 'F' -> throw new NotDoneException(GIVEN_UP, json(length).getString("detail"));
                 case 'E' -> {
                     Instant moment = Instant.parse(json(length).getString("moment", ""));
-                    return new BackupHeader(start.getString("cluster_id"), moment, prefix, start.getString("release"), start.getInteger("plan_version", 0));
+                    return new BackupHeader(
+                            start.getString("cluster_id"),
+                            moment,
+                            prefix,
+                            start.getString("release"),
+                            start.getInteger("plan_version", 0));
                 }
                 default -> throw malformed("it has a frame of the unknown type " + type);
             }

@@ -159,7 +159,8 @@ public final class RestoreJob {
         Instant moment = header.moment();
         Instant clusterTime;
         try {
-            clusterTime = Instant.parse(client.admin().prepareRestore(header.planVersion()).await().getString("time"));
+            clusterTime = Instant.parse(
+                    client.admin().prepareRestore(header.planVersion()).await().getString("time"));
         } catch (TrivetException failure) {
             throw new BackupException(Kind.CLUSTER, "Cannot start the restore. " + failure.getMessage());
         }

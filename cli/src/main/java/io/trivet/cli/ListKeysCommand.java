@@ -47,7 +47,8 @@ final class ListKeysCommand extends ClientCommand {
     }
 
     /** Returns the number of keys. */
-    static long forEachKey(TrivetClient client, String prefix, ListOptions options, long limit, Consumer<KeyValue> action) {
+    static long forEachKey(
+            TrivetClient client, String prefix, ListOptions options, long limit, Consumer<KeyValue> action) {
         long left = limit;
         do {
             KeyPage page = client.list(prefix, options.setLimit((int) Math.min(left, PAGE_KEYS)))

@@ -85,7 +85,10 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
                         value.length(),
                         state.expiresAt(),
                         state.writtenAt(),
-                        values ? ListedKey.Payload.of(value.bytes(), state.clock().shared()) : ListedKey.Payload.NONE));
+                        values
+                                ? ListedKey.Payload.of(
+                                        value.bytes(), state.clock().shared())
+                                : ListedKey.Payload.NONE));
             }
         }
         return items;

@@ -108,7 +108,8 @@ class ListKeysEndpointTest {
         for (int limit : new int[] {1, 2, 3}) {
             assertEquals(List.of("k100", "k102"), walk("/v1/kv?conflicts=true&limit=" + limit, "keys"));
         }
-        JsonArray keys = SERVER.get("/v1/kv?conflicts=true&prefix=k&limit=1").json().getJsonArray("keys");
+        JsonArray keys =
+                SERVER.get("/v1/kv?conflicts=true&prefix=k&limit=1").json().getJsonArray("keys");
         assertEquals(1, keys.size());
         assertEquals(1, keys.getJsonObject(0).getInteger("conflicts"));
         assertTrue(!keys.getJsonObject(0).containsKey("value"), keys::encode);

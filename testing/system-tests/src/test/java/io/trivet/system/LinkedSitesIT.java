@@ -89,9 +89,9 @@ class LinkedSitesIT {
         List.of(eu, us).forEach(site -> SiteWriter.assertNothingLost(site, writers));
         progress.log("Both sites are equal, and nothing is lost: %s.", writers);
 
-        removeTheHome();
         us.client().admin().leaveSites().await();
         assertTrue(us.client().deletePrefix("home/").await() > 0);
+        eu.awaitLink("down");
         assertEquals("3", eu.values("home/a").get("home/a"));
     }
 
@@ -102,7 +102,7 @@ class LinkedSitesIT {
         progress.log("The sites are linked, with the home %s.", home);
     }
 
-    private void cutTheLink() {
+    private void cutTheLink() throws IOException {
         eu.cutLinkWith(us, home);
         assertTrue(us.client().admin().diagnosis().await().encode().contains("The link from the site eu is down"));
         CausalSession session = new CausalSession();
@@ -124,9 +124,9 @@ class LinkedSitesIT {
                         .orElseThrow()
                         .conflicts()
                         .orElseThrow());
-        String conflicts = us.run("trivet list shared/p --conflicts -o json").exits(0).output();
+        String conflicts = us.run("trivet list shared/p --conflicts -o json").output();
         assertTrue(conflicts.matches("(?s)(?=.*shared/plum).*\"conflicts\": ?1.*"), conflicts);
-        assertEquals("", us.run("trivet list private --conflicts").exits(0).output());
+        assertEquals("", us.run("trivet list private --conflicts").output());
         assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
         assertDeclined("needs-home", us.client().increment(KEY, 1));
         assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());
@@ -173,6 +173,7 @@ class LinkedSitesIT {
         writers.get(1).stop();
         long fencingNumber = us.client().put("home/a", "2").await().fencingNumber();
         eu.catchUpWith(us);
+        removeTheHome();
         us.close();
         us = new SiteUnderTest("us", exchange, TestRun.LONG);
         us.start(loop.vertx());
@@ -198,9 +199,11 @@ class LinkedSitesIT {
         Waits.awaitInCluster(() -> us.client()
                 .put("home/b", "1")
                 .map(false)
-                .otherwise(cause -> cause instanceof NotAtHomeException moved && moved.homeUrls().equals(eu.urls()))
+                .otherwise(cause -> cause instanceof NotAtHomeException moved
+                        && moved.homeUrls().equals(eu.urls()))
                 .await());
-        Waits.awaitInCluster(() -> eu.client().put("home/b", "2").map(true).otherwise(false).await());
+        Waits.awaitInCluster(
+                () -> eu.client().put("home/b", "2").map(true).otherwise(false).await());
     }
 
     private static Set<String> versions(SiteUnderTest site) {

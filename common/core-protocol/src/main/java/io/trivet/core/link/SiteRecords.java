@@ -66,8 +66,8 @@ public final class SiteRecords {
 
     /** Returns the version of the plan that a backup must note (L16). */
     public Future<Integer> versionToSave() {
-        return offer().compose(offer -> restoredVersion()
-                .map(restored -> Math.max(offer.value.plan().version(), restored.value.orElse(0))));
+        return offer().compose(offer ->
+                restoredVersion().map(restored -> Math.max(offer.value.plan().version(), restored.value.orElse(0))));
     }
 
     public Future<SiteReport> report() {

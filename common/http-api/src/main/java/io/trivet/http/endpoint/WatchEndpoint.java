@@ -37,8 +37,7 @@ public final class WatchEndpoint implements Endpoint {
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {
         WatchFilter filter = new WatchFilter(
-                Bytes.utf8(request.query().get("prefix").orElse("")),
-                ListParameters.flag(request.query(), "values"));
+                Bytes.utf8(request.query().get("prefix").orElse("")), ListParameters.flag(request.query(), "values"));
         request.caller().requireList(filter.prefix());
         Optional<Long> heartbeat = request.query().get("heartbeat").map(RequestFieldParser::heartbeatMillis);
         Optional<String> refusal = watchService.readiness().refusal();

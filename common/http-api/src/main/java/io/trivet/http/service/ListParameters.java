@@ -89,7 +89,9 @@ public record ListParameters(Bytes after, int limit, boolean values) {
             List<Item> kept = items.stream().filter(wanted).limit(limit + 1L).toList();
             return kept.size() <= limit
                     ? new ResultPage(kept, next)
-                    : new ResultPage(kept.subList(0, limit), Optional.of(encodeToken(kept.get(limit - 1).key())));
+                    : new ResultPage(
+                            kept.subList(0, limit),
+                            Optional.of(encodeToken(kept.get(limit - 1).key())));
         }
     }
 

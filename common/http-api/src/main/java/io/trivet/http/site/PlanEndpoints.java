@@ -54,7 +54,8 @@ public final class PlanEndpoints {
                     if (self.isEmpty()) {
                         throw refusal("Say which site of the plan this cluster is, with --site NAME (site=NAME).");
                     }
-                    SitePlan current = restored.value().map(before.plan()::afterRestore).orElse(before.plan());
+                    SitePlan current =
+                            restored.value().map(before.plan()::afterRestore).orElse(before.plan());
                     return new SiteOffer(current, plan.toProposal(self, cluster));
                 }))
                 .compose(offer -> records.report().otherwise(SiteReport.NONE).map(report -> respond(offer, report)));

@@ -85,16 +85,19 @@ final class RejoinScenarios {
                 : Optional.empty();
     }
 
-    /** The home moves after the backup. Then all sites are lost, and the backup is restored twice (L16). */
+    /** The home moves twice after the backup. Then all sites are lost, and the backup is restored twice (L16). */
     static Optional<String> allSitesRestored() {
         Site eu = new Site("eu", "1");
         Site us = new Site("us", "2");
         linkWithHome(eu, eu, us);
         int savedVersion = eu.plan.version();
         linkWithHome(us, eu, us);
-        long highest = us.increment().fencingNumber();
+        linkWithHome(eu, eu, us);
+        long highest = eu.increment().fencingNumber();
         for (int minute = 1; minute <= 2; minute++) {
-            long floor = FencingFloor.at(Instant.parse("2027-01-01T00:0" + minute + ":00Z").toEpochMilli()).orElseThrow();
+            long floor = FencingFloor.at(
+                            Instant.parse("2027-01-01T00:0" + minute + ":00Z").toEpochMilli())
+                    .orElseThrow();
             Site home = new Site("eu", "eu " + minute).restore(savedVersion, floor);
             linkWithHome(home, home, new Site("us", "us " + minute).restore(savedVersion, floor));
             if (home.increment().fencingNumber() <= highest) {

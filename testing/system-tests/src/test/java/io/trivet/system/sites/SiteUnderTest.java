@@ -84,7 +84,10 @@ public final class SiteUnderTest implements AutoCloseable {
 
     private static JsonObject plan(JsonObject sites, String home) {
         return JsonObject.of(
-                "sites", sites, "prefixes", JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
+                "sites",
+                sites,
+                "prefixes",
+                JsonObject.of("shared/", JsonObject.of(), "home/", JsonObject.of("home", home)));
     }
 
     private void applyPlan(SiteUnderTest other, Function<SiteUnderTest, List<String>> urls, String home, String state) {
