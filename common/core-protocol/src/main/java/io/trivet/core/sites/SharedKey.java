@@ -8,6 +8,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The rules for the rows of one shared prefix, at this site. */
 public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
@@ -17,6 +18,7 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
     /** Restores use the fencing numbers below this one. */
     public static final long FIRST_HOME_NUMBER = 1L << 49;
 
+    private static final int MAX_TOUCHED_VERSIONS = 16;
     private static final long NUMBERS_PER_PLAN = 1L << 40;
     private static final long STEPS_PER_SITE = 1L << 32;
 
@@ -115,7 +117,7 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
     }
 
     /**
-     * Returns the shared bytes of the row after a put, a touch or a delete.
+     * Returns the shared bytes of the row after a put or a delete.
      *
      * @param causalRound 0 unless the write belongs to a causal session
      */
@@ -125,6 +127,30 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
         SharedRow row = new SharedRow(written.clock(), after, written.versions());
         return SiteCodec.encode(
                 StoredVersions.of(validFrom(), row, row.versions().stream().findAny()));
+    }
+
+    /**
+     * Returns the shared bytes of the row after a touch, or empty if its conflict is too large. Only a new version can
+     * carry the new expiry to other sites. It keeps the time and all other values, so it hides no later write (L3).
+     */
+    public Optional<Bytes> touch(KeyState before, long count, long causalRound) {
+        SharedRow row = read(before);
+        Predicate<Version> replaced = version -> isAtHome() || version.value().equals(before.content());
+        List<Version> kept = row.without(replaced).versions();
+        // Each kept version may be this site's own. If other sites do not get the touches, nothing ever replaces them.
+        int keptBytes = kept.stream().mapToInt(other -> other.value().length()).sum();
+        if (kept.size() >= MAX_TOUCHED_VERSIONS
+                || keptBytes > 0 && keptBytes + before.content().length() > MAX_BYTES_WITHOUT_HOME) {
+            return Optional.empty();
+        }
+        // With equal times, the id of this site could make other sites show another version.
+        long writtenAt = row.versions().stream()
+                .mapToLong(version -> version.writtenAt() + (replaced.test(version) ? 0 : 1))
+                .reduce(0, Math::max);
+        SiteId self = partition.self();
+        SharedRow hidden = new SharedRow(row.clock().raise(self, count), row.after().raise(self, causalRound), kept);
+        StoredVersions.Origin shown = new StoredVersions.Origin(self, count, writtenAt);
+        return Optional.of(SiteCodec.encode(new StoredVersions(validFrom(), hidden, Optional.of(shown))));
     }
 
     /** Returns empty if the row is malformed, belongs to another plan (L9), or may predate a purge (L8). */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param clock the newest write of each site that this row has seen
  * @param after the rounds that a causal read must wait for (L14)
- * @param versions empty for a deleted key, and several after a conflict. Each site has at most one.
+ * @param versions empty for a deleted key, and several after a conflict. Only a touch gives a site more than one.
  */
 public record SharedRow(VectorClock clock, VectorClock after, List<Version> versions) {
     /** A new row inherits no clock. It would otherwise claim writes that it never saw, and remove them (L2). */

@@ -87,7 +87,8 @@ public final class HomeAdvice {
             return declined.as(
                     ProblemType.NEEDS_HOME,
                     subject + " has no home, so it allows no locks, increments, transactions, If-None-Match"
-                            + " or values above 256 KiB. Nothing was changed. Use a prefix with a home.");
+                            + " or values above 256 KiB, and no touch of a key with a large conflict."
+                            + " Nothing was changed. Use a prefix with a home, or resolve the conflict.");
         }
         String home = prefix.home().get().name();
         List<String> urls = proposal.urls().getOrDefault(home, List.of());

@@ -2,11 +2,13 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.link.LinkProgress;
 import io.trivet.core.link.PullSource;
 import io.trivet.core.link.SiteRecords;
+import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SharedRow;
@@ -29,7 +31,7 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>A version that a site has dropped never returns to it.
- *   <li>A version is dropped only if it has expired, or if a writer may have seen it.
+ *   <li>A version is dropped only if it has expired, or if a writer may have seen it. A touch must keep its value.
  *   <li>A site that has stored a round has everything that the source had before that round.
  * </ul>
  */
@@ -62,11 +64,13 @@ final class SharedRowCheck {
     /** A client's write. Until its result is known, it may take effect at any time. */
     static final class Write {
         private final SimSite site;
+        private final boolean touch;
         private long endedAt = Long.MAX_VALUE;
         private long count = Long.MAX_VALUE;
 
-        private Write(SimSite site) {
+        private Write(SimSite site, boolean touch) {
             this.site = site;
+            this.touch = touch;
         }
     }
 
@@ -78,9 +82,9 @@ final class SharedRowCheck {
         return held.computeIfAbsent(new Place(site, key), first -> new Held());
     }
 
-    Write beginWrite(SimSite site, Bytes key) {
-        Write write = new Write(site);
-        writes.computeIfAbsent(key, first -> new ArrayList<>()).add(write);
+    Write beginWrite(SimSite site, GatewayRequest request) {
+        Write write = new Write(site, request.action() instanceof Operation.Action.Touch);
+        writes.computeIfAbsent(request.key(), first -> new ArrayList<>()).add(write);
         return write;
     }
 
@@ -164,11 +168,20 @@ final class SharedRowCheck {
         long latestClock = SimWallClock.START + run.world().time().now() + SimSite.MAX_CLOCK_OFFSET + 20;
         return version.expiresAt() <= latestClock
                 || writes.get(key).stream()
+                        .filter(write -> !write.touch || hasCopy(write.site, key, version))
                         .anyMatch(write -> write.site.id().equals(version.site())
                                 ? write.count > version.count()
                                 : write.count > 0
                                         && held(write.site, key).offeredAt.containsKey(version)
                                         && held(write.site, key).offeredAt.get(version) <= write.endedAt);
+    }
+
+    /** Every put has its own value, so only a touch makes a second version with that value. */
+    private boolean hasCopy(SimSite site, Bytes key, Version version) {
+        return versions.get(key).stream()
+                .anyMatch(copy -> copy.site().equals(site.id())
+                        && copy.value().equals(version.value())
+                        && !copy.equals(version));
     }
 
     void onPurge(SimSite site, Bytes key, Row tombstone) {

@@ -100,7 +100,7 @@ final class SimSiteClient {
         run.world().counters().operations++;
         site.cluster().trace().add(() -> gateway + " gets " + request.key() + " " + request.action() + " " + token);
         Optional<SharedRowCheck.Write> write =
-                request.isRead() ? Optional.empty() : Optional.of(run.rows().beginWrite(site, request.key()));
+                request.isRead() ? Optional.empty() : Optional.of(run.rows().beginWrite(site, request));
         if (!causal) {
             return gateway.gateway()
                     .submit(request)

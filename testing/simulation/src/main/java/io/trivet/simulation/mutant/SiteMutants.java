@@ -33,10 +33,15 @@ final class SiteMutants {
             Mutant.of(
                     "L3: a touch makes no new version",
                     in("WriteBatchApplier")
-                            .replace(
-                                    "Bytes versions = shared.isEmpty() ? Bytes.EMPTY",
-                                    "Bytes versions = shared.isEmpty() || etag.equals(state.etag()) ?"
-                                            + " state.clock().shared()")),
+                            .replace("KeyClock(number, versions.get())", "KeyClock(number, state.clock().shared())")),
+            Mutant.of(
+                    "L3: a touch replaces all versions",
+                    Scenario.TOUCH_DURING_CONFLICT,
+                    in("SharedKey").replace("version.value().equals(before.content())", "true")),
+            Mutant.of(
+                    "L3: a touch gives its version a new time",
+                    Scenario.TOUCH_DURING_CONFLICT,
+                    in("SharedKey").replace("Origin(self, count, writtenAt)", "Origin(self, count, Long.MAX_VALUE)")),
             Mutant.of(
                     "L3: an expiry removes all versions",
                     in("SharedKey")

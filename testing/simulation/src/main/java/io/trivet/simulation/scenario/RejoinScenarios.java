@@ -5,12 +5,14 @@ import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
 import io.trivet.core.link.FeedCursor;
 import io.trivet.core.link.FeedPage;
 import io.trivet.core.link.FeedRequest;
 import io.trivet.core.link.LaneFeeds;
 import io.trivet.core.sites.PlanAgreement;
 import io.trivet.core.sites.PulledRow;
+import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SitePlan;
@@ -22,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Schedules in which a site returns with an old copy of a key that the other site has deleted and purged (L10). The
- * script plays the operators, the controllers and the links of both sites.
+ * Schedules in which a site returns with an old copy of a key that the other site has deleted and purged (L10), or
+ * keeps an old copy alive (L3). The script plays the operators, the controllers and the links of both sites.
  */
 final class RejoinScenarios {
     private static final String KEY = "k";
@@ -64,6 +66,24 @@ final class RejoinScenarios {
         }
         sites.removeUsAndPurge();
         return sites.rejoin(sites.us, KEY, "b");
+    }
+
+    /** The site eu keeps the old value alive while us replaces it. The next touch meets the conflict. */
+    static Optional<String> touchDuringConflict() {
+        RejoinScenarios sites = new RejoinScenarios();
+        sites.us.execute(new Operation.Action.Put(Bytes.utf8("new"), "", Operation.Action.NO_TTL));
+        sites.eu.cluster.run(1_000);
+        for (int touches = 1; touches <= 2; touches++) {
+            sites.eu.execute(new Operation.Action.Touch(60_000));
+            sites.eu.pull(sites.us);
+            sites.us.pull(sites.eu);
+            for (Site site : List.of(sites.eu, sites.us)) {
+                if (!site.values().equals(List.of("old", "new"))) {
+                    return Optional.of("after touch " + touches + ", " + site.name + " has " + site.values());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private void removeUsAndPurge() {
@@ -126,6 +146,14 @@ final class RejoinScenarios {
         void pull(Site source) {
             FeedPage page = source.await(source.feeds.handle(new FeedRequest.Read(0, plan.hash(), FeedCursor.START)));
             page.rows().values().forEach(row -> execute(new PulledRow(plan.hash(), source.id(), 1, row).toAction()));
+        }
+
+        /** The shown value comes last. */
+        List<String> values() {
+            Row row = ((OperationOutcome.Found) await(leader.get(KEY)).outcome()).row().orElseThrow();
+            return SharedKey.storedRow(row.state()).orElseThrow().versions().stream()
+                    .map(version -> version.value().bytes().text())
+                    .toList();
         }
 
         boolean hasKey() {

@@ -42,6 +42,7 @@ public enum Scenario {
     FEED_OF_UNVERIFIED_LEADER(SiteScenarios::unverifiedLeader),
     LATE_PAGE(() -> SiteScenarios.latePage(false)),
     PAGE_OF_PREVIOUS_PLAN(() -> SiteScenarios.latePage(true)),
+    TOUCH_DURING_CONFLICT(RejoinScenarios::touchDuringConflict),
     RESTORED_WITH_SHARED_KEYS(RejoinScenarios::restoredWithSharedKeys),
     REMOVED_SITE_RETURNS(RejoinScenarios::removedSiteReturns),
     REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan);

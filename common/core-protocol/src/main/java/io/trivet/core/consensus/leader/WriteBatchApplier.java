@@ -137,11 +137,22 @@ public final class WriteBatchApplier {
             return decline(operation, mayBeDuplicate, Kind.ABSENT);
         }
         if (action instanceof Operation.Action.Touch touch) {
-            change(state.content(), state.etag(), state.version() + 1, expiry(touch.ttlMillis()));
-            return record(operation, reply(Kind.TOUCHED, 0));
+            return touch(operation, mayBeDuplicate, touch);
         }
         write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
         return record(operation, reply(Kind.DELETED, 0));
+    }
+
+    private OperationOutcome touch(Operation operation, boolean mayBeDuplicate, Operation.Action.Touch touch) {
+        long number = nextFencingNumber();
+        Optional<Bytes> versions =
+                shared.isEmpty() ? Optional.of(Bytes.EMPTY) : shared.get().touch(state, number, causalRound);
+        if (versions.isEmpty()) {
+            return decline(operation, mayBeDuplicate, Kind.NOT_AT_HOME);
+        }
+        KeyClock clock = new KeyClock(number, versions.get());
+        change(state.content(), state.etag(), state.version() + 1, expiry(touch.ttlMillis()), clock);
+        return record(operation, reply(Kind.TOUCHED, 0));
     }
 
     private OperationOutcome increment(
@@ -228,21 +239,17 @@ public final class WriteBatchApplier {
         return WriteReply.of(kind, state, counter);
     }
 
-    private void write(KeyState.Content content, long version, long expiresAt) {
-        change(content, nextStamp(), version, expiresAt);
-    }
-
     /** Each write gets its own ETag, although the batch produces only one row. */
     RowStamp nextStamp() {
         return new RowStamp(ballot, stepBefore + changes + 1);
     }
 
-    private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt) {
+    private void write(KeyState.Content content, long version, long expiresAt) {
         long number = nextFencingNumber();
         Bytes versions = shared.isEmpty()
                 ? Bytes.EMPTY
                 : shared.get().write(state, number, content, wallClockMillis, causalRound);
-        change(content, etag, version, expiresAt, new KeyClock(number, versions));
+        change(content, nextStamp(), version, expiresAt, new KeyClock(number, versions));
     }
 
     /** A new ETag makes {@code If-Match} fail, and so protects versions that a writer has not seen. */

@@ -23,15 +23,19 @@ import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SharedRow;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.Version;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Writes and merges of one key at two linked sites. The simulation covers the links between them. */
+/** Writes and merges of one key at linked sites. The simulation covers the links between them. */
 class SharedWritesTest {
-    private static final Map<String, String> CLUSTERS = Map.of("eu", "1", "us", "2");
+    private static final Map<String, String> CLUSTERS = Map.of("eu", "1", "us", "2", "asia", "3");
+    private static final Operation.Action TOUCH = new Operation.Action.Touch(60_000);
     private static final SitePlan NO_HOME = SitePlan.NONE.next(CLUSTERS, Map.of("k", Optional.empty()));
     private static final SitePlan HOME_IN_EU = SitePlan.NONE.next(CLUSTERS, Map.of("k", Optional.of("eu")));
 
@@ -67,6 +71,10 @@ class SharedWritesTest {
             return rules.read(key.row().state());
         }
 
+        List<KeyState.Content.Value> values() {
+            return row().versions().stream().map(Version::value).toList();
+        }
+
         KeyState.Content shown() {
             return key.row().state().content();
         }
@@ -89,6 +97,64 @@ class SharedWritesTest {
         us.pullFrom(eu);
         assertEquals(1, us.row().versions().size());
         assertEquals(value("both"), us.shown());
+    }
+
+    @Test
+    void aTouchNeitherHidesNorRemovesTheWriteOfAnotherSite() {
+        eu.key.apply(put("old"));
+        us.pullFrom(eu);
+        us.key.chosen(10);
+        us.key.apply(put("new"));
+        eu.key.chosen(20);
+        eu.key.apply(TOUCH);
+        eu.pullFrom(us);
+        assertEquals(value("new"), eu.shown());
+
+        eu.key.apply(TOUCH);
+        us.pullFrom(eu);
+
+        assertEquals(List.of(value("old"), value("new")), us.values());
+        assertEquals(eu.row(), us.row());
+    }
+
+    @Test
+    void aTouchJoinsTheVersionsOfConcurrentTouches() {
+        eu.key.apply(put("x".repeat(SharedKey.MAX_BYTES_WITHOUT_HOME)));
+        us.pullFrom(eu);
+        eu.key.apply(TOUCH);
+        us.key.apply(TOUCH);
+        eu.pullFrom(us);
+
+        assertEquals(Kind.TOUCHED, eu.key.apply(TOUCH).kind());
+        assertEquals(1, eu.values().size());
+    }
+
+    @Test
+    void aTouchedVersionStaysShownIfAnotherHasTheSameTime() {
+        eu.key.apply(put("first"));
+        us.key.apply(put("second"));
+        Site third = new Site("3");
+        third.pullFrom(eu);
+        third.pullFrom(us);
+
+        third.key.apply(TOUCH);
+        eu.pullFrom(third);
+
+        assertEquals(value("second"), third.shown());
+        assertEquals(value("second"), eu.shown());
+    }
+
+    /** The site us never hears of the touches, so none of its writes replaces their versions. */
+    @ParameterizedTest
+    @CsvSource({"1, 16", "100000, 2"})
+    void touchesCannotGrowARowWithoutEnd(int valueBytes, int touches) {
+        for (int i = 0; i <= touches; i++) {
+            us.key.apply(put(i + "x".repeat(valueBytes)));
+            us.key.chosen(10);
+            eu.pullFrom(us);
+            assertEquals(i < touches ? Kind.TOUCHED : Kind.NOT_AT_HOME, eu.key.apply(TOUCH).kind());
+        }
+        assertEquals(touches + 1, eu.values().size());
     }
 
     @Test
