@@ -179,9 +179,8 @@ final class SharedRowCheck {
     /** Every put has its own value, so only a touch makes a second version with that value. */
     private boolean hasCopy(SimSite site, Bytes key, Version version) {
         return versions.get(key).stream()
-                .anyMatch(copy -> copy.site().equals(site.id())
-                        && copy.value().equals(version.value())
-                        && !copy.equals(version));
+                .anyMatch(copy ->
+                        copy.site().equals(site.id()) && copy.value().equals(version.value()) && !copy.equals(version));
     }
 
     void onPurge(SimSite site, Bytes key, Row tombstone) {

@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Schedules in which a site returns with an old copy of a key that the other site has deleted and purged (L10), or
- * keeps an old copy alive (L3). The script plays the operators, the controllers and the links of both sites.
+ * Schedules in which a site returns with an old copy of a key that the other site has deleted and purged (L10). In a
+ * further schedule, a site touches its old copy (L3). The script plays the operators, controllers and links.
  */
 final class RejoinScenarios {
     private static final String KEY = "k";
@@ -150,7 +150,9 @@ final class RejoinScenarios {
 
         /** The shown value comes last. */
         List<String> values() {
-            Row row = ((OperationOutcome.Found) await(leader.get(KEY)).outcome()).row().orElseThrow();
+            Row row = ((OperationOutcome.Found) await(leader.get(KEY)).outcome())
+                    .row()
+                    .orElseThrow();
             return SharedKey.storedRow(row.state()).orElseThrow().versions().stream()
                     .map(version -> version.value().bytes().text())
                     .toList();
