@@ -3,7 +3,13 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.link.FeedCursor;
+import io.trivet.core.link.LinkCodec;
+import io.trivet.core.link.PullSource;
 import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SiteCodec;
+import io.trivet.core.sites.SiteId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -80,6 +86,20 @@ class SiteEndpointsTest {
                 SERVER.get("/v1/sites/offer?format=2"), SERVER.call("POST", "/v1/sites/pull?format=2", "any"))) {
             assertSays("\"urn:trivet:problem:unknown-link-format\"", refusal.is(409));
             assertSays("\"formats\":[1]", refusal);
+        }
+    }
+
+    @Test
+    void refusesAPullWithFarMoreCursorsThanPartitions() {
+        SiteId site = new SiteId("us", 1);
+        PullSource.Request pull =
+                new PullSource.Request(1, 0, site, "other", site, Collections.nCopies(50_000, FeedCursor.START));
+        byte[] body = SiteCodec.encode(pull, LinkCodec::writePull).array();
+
+        try (RawHttpClient client = SERVER.connect()) {
+            client.send(HttpTestServer.request("POST", "/v1/sites/pull?format=1", body))
+                    .read()
+                    .is(400);
         }
     }
 

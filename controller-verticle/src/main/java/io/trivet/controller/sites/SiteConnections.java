@@ -1,6 +1,7 @@
 package io.trivet.controller.sites;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.link.FeedPage;
 import io.trivet.core.link.FeedRequest;
 import io.trivet.core.link.FeedTransport;
@@ -13,6 +14,8 @@ import io.trivet.core.sites.SiteCodec;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sites.Version;
+import io.trivet.http.service.OperationParser;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.site.LinkEndpoints;
 import io.trivet.telemetry.Metrics;
@@ -20,15 +23,11 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Connects the links with the leaders of this site and with the other sites, and checks what those send. */
 final class SiteConnections implements LinkTransport {
-    /** The highest MAX_VALUE_SIZE and the clocks. It also fits a version of each site in a prefix without a home. */
-    private static final int MAX_ROW_BYTES = (2 << 20) + (64 << 10);
-
-    private static final Pattern MEDIA_TYPE = Pattern.compile("[\\t -~]{0,255}");
-
     private final SiteHttpClient http;
     private final FeedTransport feeds;
     private final Metrics metrics;
@@ -75,24 +74,41 @@ final class SiteConnections implements LinkTransport {
 
     static PullSource.Response decode(Bytes body) {
         PullSource.Response sent = SiteCodec.decode(body, LinkCodec::readPulled);
-        sent.pages().values().forEach(page -> page.rows().forEach(SiteConnections::check));
+        SortedMap<Integer, FeedPage> pages = new TreeMap<>(sent.pages());
+        pages.replaceAll((partition, page) -> {
+            Map<Bytes, SharedRow> rows = new TreeMap<>(page.rows());
+            rows.replaceAll(SiteConnections::check);
+            return new FeedPage(rows, page.cursor(), page.complete());
+        });
         return new PullSource.Response(
                 sent.round(),
                 sent.received(),
                 sent.partitions(),
-                sent.pages(),
+                pages,
                 sent.failure().map(SiteHttpClient::shorten));
     }
 
     /** The workers rely on the limits that the HTTP API sets for clients. */
-    private static void check(Bytes key, SharedRow row) {
+    private static SharedRow check(Bytes key, SharedRow row) {
         RequestFieldParser.key(key.array());
-        boolean valid = SiteCodec.encode(row, SiteCodec::writeRow).length() <= MAX_ROW_BYTES
-                && row.versions().stream()
-                        .allMatch(version ->
-                                MEDIA_TYPE.matcher(version.value().mediaType()).matches());
-        if (!valid) {
+        if (!row.isWithinLimits()) {
             throw new LinkException("the key '" + key.text() + "' is too large or malformed. Replace it at that site.");
         }
+        return new SharedRow(
+                row.clock(),
+                row.after(),
+                row.versions().stream().map(SiteConnections::restorable).toList());
+    }
+
+    /** A site of 1.0.0 passes on any expiry and type that it has pulled. A refusal would block the link. */
+    private static Version restorable(Version sent) {
+        long expiresAt = sent.expiresAt() == KeyState.NEVER
+                ? KeyState.NEVER
+                : Math.min(sent.expiresAt(), OperationParser.LAST_EXPIRY.toEpochMilli() - 1);
+        KeyState.Content.Value value =
+                RequestFieldParser.isMediaType(sent.value().mediaType())
+                        ? sent.value()
+                        : new KeyState.Content.Value(sent.value().bytes(), RequestFieldParser.OCTET_STREAM);
+        return new Version(sent.site(), sent.count(), sent.writtenAt(), expiresAt, value);
     }
 }

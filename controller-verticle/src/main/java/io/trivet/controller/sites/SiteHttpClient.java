@@ -39,7 +39,11 @@ final class SiteHttpClient {
     /** Enough for a full response over a slow line. */
     private static final long TOTAL_MILLIS = 60_000;
 
-    private static final int MAX_RESPONSE_BYTES = 8 << 20;
+    private static final int MAX_PULLED_BYTES = 8 << 20;
+
+    /** An offer has two plans of 16 KiB. Decoding an offer or an error takes far more memory than its bytes. */
+    private static final int MAX_OTHER_BYTES = 64 << 10;
+
     private static final int MAX_REASON_CHARS = 400;
 
     private final Vertx vertx;
@@ -116,11 +120,12 @@ final class SiteHttpClient {
     }
 
     private static Future<Buffer> readBody(HttpClientResponse response) {
+        boolean pulled = response.statusCode() == 200 && response.request().getMethod() == HttpMethod.POST;
         Promise<Buffer> body = Promise.promise();
         Buffer received = Buffer.buffer();
         response.exceptionHandler(body::tryFail).endHandler(end -> body.tryComplete(received));
         response.handler(chunk -> {
-            if (received.length() + chunk.length() > MAX_RESPONSE_BYTES) {
+            if (received.length() + chunk.length() > (pulled ? MAX_PULLED_BYTES : MAX_OTHER_BYTES)) {
                 body.tryFail("the response is too large");
             } else {
                 received.appendBuffer(chunk);

@@ -2,41 +2,63 @@ package io.trivet.controller.sites;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkException;
 import io.trivet.core.sites.SiteOffer;
 import io.trivet.http.site.LinkEndpoints;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(VertxExtension.class)
 final class SiteHttpClientTest {
 
-    @Test
-    void namesItsFormatAndReportsARefusalAsTheErrorOfTheLink(Vertx vertx) {
-        int port = vertx.createHttpServer()
-                .requestHandler(request -> request.response()
-                        .setStatusCode(409)
-                        .end(JsonObject.of("detail", "Unknown " + request.query())
-                                .encode()))
-                .listen(0, "127.0.0.1")
-                .await()
-                .actualPort();
-        String url = "http://127.0.0.1:" + port;
-        SiteHttpClient client = new SiteHttpClient(vertx, new SiteSettings(Optional.empty(), Optional.empty()));
+    private String url;
 
+    private String failureOfOffer(Vertx vertx, Handler<HttpServerRequest> site) {
+        url = "http://127.0.0.1:"
+                + vertx.createHttpServer()
+                        .requestHandler(site)
+                        .listen(0, "127.0.0.1")
+                        .await()
+                        .actualPort();
+        SiteHttpClient client = new SiteHttpClient(vertx, new SiteSettings(Optional.empty(), Optional.empty()));
         Future<SiteOffer> offer =
                 client.call("us", List.of(url), LinkEndpoints.OFFER_PATH, Bytes.EMPTY, SiteOffer::decode);
+        return assertThrows(LinkException.class, offer::await).getMessage();
+    }
 
-        assertEquals(
-                "The request to the site us at " + url + " failed: 409. Unknown format=1",
-                assertThrows(LinkException.class, offer::await).getMessage());
+    @Test
+    void namesItsFormatAndReportsARefusalAsTheErrorOfTheLink(Vertx vertx) {
+        String failure = failureOfOffer(
+                vertx,
+                request -> request.response()
+                        .setStatusCode(409)
+                        .end(JsonObject.of("detail", "Unknown " + request.query())
+                                .encode()));
+
+        assertEquals("The request to the site us at " + url + " failed: 409. Unknown format=1", failure);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 409})
+    void refusesALargeOfferOrError(int status, Vertx vertx) {
+        String body = "{\"detail\":\"x\",\"a\":[" + "{},".repeat(30_000) + "{}]}";
+
+        String failure = failureOfOffer(
+                vertx, request -> request.response().setStatusCode(status).end(body));
+
+        assertTrue(failure.endsWith("the response is too large"), failure);
     }
 }

@@ -22,6 +22,7 @@ import java.util.function.Function;
 public final class ByteReader {
     private final byte[] bytes;
     private int position;
+    private int elementsLeft = Integer.MAX_VALUE;
 
     /** The reader does not modify the array, and the values it returns do not share it. */
     public ByteReader(byte[] bytes) {
@@ -30,6 +31,20 @@ public final class ByteReader {
 
     public int position() {
         return position;
+    }
+
+    /** Limits the elements of all further lists and maps. A few bytes of input can become several objects. */
+    public ByteReader allowElements(int count) {
+        elementsLeft = count;
+        return this;
+    }
+
+    public int elementsLeft() {
+        return elementsLeft;
+    }
+
+    public void skipRest() {
+        position = bytes.length;
     }
 
     /** Returns the bytes that were read since the given position. */
@@ -155,7 +170,7 @@ public final class ByteReader {
     }
 
     public <T> List<T> readList(int minElementBytes, Function<ByteReader, T> element) {
-        int count = readCount(minElementBytes);
+        int count = readElementCount(minElementBytes);
         List<T> list = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             list.add(element.apply(this));
@@ -166,12 +181,19 @@ public final class ByteReader {
     public <K extends Comparable<K>, V> SortedMap<K, V> readMap(
             Function<ByteReader, K> key, Function<ByteReader, V> value) {
         SortedMap<K, V> map = new TreeMap<>();
-        for (int left = readCount(2); left > 0; left--) {
+        for (int left = readElementCount(2); left > 0; left--) {
             K next = key.apply(this);
             require(map.isEmpty() || map.lastKey().compareTo(next) < 0, "entries out of order");
             map.put(next, value.apply(this));
         }
         return Collections.unmodifiableSortedMap(map);
+    }
+
+    private int readElementCount(int minElementBytes) {
+        int count = readCount(minElementBytes);
+        elementsLeft -= count;
+        require(elementsLeft >= 0, "too many elements");
+        return count;
     }
 
     public <T> Optional<T> readOptional(Function<ByteReader, T> content) {

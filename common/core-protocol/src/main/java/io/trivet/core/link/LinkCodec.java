@@ -1,10 +1,15 @@
 package io.trivet.core.link;
 
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.sites.PartitionSharing;
 import io.trivet.core.sites.SiteCodec;
 import io.trivet.core.sites.SitePlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The bytes of a link's messages. Reading throws an {@link IllegalArgumentException} if they are malformed. */
 public final class LinkCodec {
@@ -13,6 +18,9 @@ public final class LinkCodec {
     private static final int ACKNOWLEDGE = 2;
 
     private static final int MAX_PARTITIONS = 65_536;
+
+    /** A page has at most 509 rows. This leaves room for 97 versions and clock entries in each. */
+    private static final int PAGE_ELEMENTS = 50_000;
 
     private LinkCodec() {}
 
@@ -92,12 +100,20 @@ public final class LinkCodec {
         out.writeOptional(response.failure(), ByteWriter::writeString);
     }
 
+    /** Drops the last pages if their rows would need too much memory. The next pull asks for them again. */
     public static PullSource.Response readPulled(ByteReader in) {
-        return new PullSource.Response(
-                in.readVarint(),
-                in.readList(1, ByteReader::readBallot),
-                in.readVarint(MAX_PARTITIONS),
-                in.readMap(ByteReader::readPartition, LinkCodec::readPage),
-                in.readOptional(ByteReader::readString));
+        long round = in.readVarint();
+        List<Ballot> received = in.allowElements(MAX_PARTITIONS).readList(1, ByteReader::readBallot);
+        int partitions = in.readVarint(MAX_PARTITIONS);
+        SortedMap<Integer, FeedPage> pages = new TreeMap<>();
+        in.allowElements(2 * PAGE_ELEMENTS);
+        for (int left = in.readVarint(partitions); left > 0; left--) {
+            if (in.elementsLeft() < PAGE_ELEMENTS) {
+                in.skipRest();
+                return new PullSource.Response(round, received, partitions, pages, Optional.empty());
+            }
+            pages.put(in.readPartition(), readPage(in));
+        }
+        return new PullSource.Response(round, received, partitions, pages, in.readOptional(ByteReader::readString));
     }
 }

@@ -26,6 +26,9 @@ public final class SiteRecords {
     private static final Bytes OFFER = key("plan");
     private static final Bytes REPORT = key("report");
 
+    /** A real site accepts no pull with larger cursors. */
+    private static final int MAX_PROGRESS_BYTES = 2 << 20;
+
     private final Function<GatewayRequest, Future<GatewayResult>> gateway;
 
     /** A record, and the condition that holds until somebody changes it. */
@@ -75,7 +78,10 @@ public final class SiteRecords {
 
     /** Fails if another node has stored its progress meanwhile. The round could otherwise fall. */
     Future<Void> storeProgress(SiteId source, SiteId self, LinkProgress progress, Precondition unchanged) {
-        return replace(linkKey(source, self), SiteCodec.encode(progress, (out, value) -> value.write(out)), unchanged);
+        Bytes encoded = SiteCodec.encode(progress, (out, value) -> value.write(out));
+        return encoded.length() > MAX_PROGRESS_BYTES
+                ? Future.failedFuture(new LinkException("the cursors of the site " + source + " are too large"))
+                : replace(linkKey(source, self), encoded, unchanged);
     }
 
     /** A site that joins again must not trust the progress of its earlier life (L10). */
@@ -111,6 +117,10 @@ public final class SiteRecords {
         return gateway.apply(request).map(result -> {
             if (!(result instanceof GatewayResult.Done done)) {
                 throw LinkException.UNAVAILABLE;
+            }
+            if (done.reply().kind() == WriteReply.Kind.LIMIT_EXCEEDED) {
+                throw new LinkException(
+                        "the conflict of the key '" + request.key().text() + "' is too large. Replace the key.");
             }
             LinkException.require(!done.reply().isDecline(), "another round or plan has overtaken this one");
             return done.reply();

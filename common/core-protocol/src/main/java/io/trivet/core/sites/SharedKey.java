@@ -148,7 +148,8 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
                 .mapToLong(version -> version.writtenAt() + (replaced.test(version) ? 0 : 1))
                 .reduce(0, Math::max);
         SiteId self = partition.self();
-        SharedRow hidden = new SharedRow(row.clock().raise(self, count), row.after().raise(self, causalRound), kept);
+        SharedRow hidden =
+                new SharedRow(row.clock().raise(self, count), row.after().raise(self, causalRound), kept);
         StoredVersions.Origin shown = new StoredVersions.Origin(self, count, writtenAt);
         return Optional.of(SiteCodec.encode(new StoredVersions(validFrom(), hidden, Optional.of(shown))));
     }
@@ -160,6 +161,11 @@ public record SharedKey(PartitionSharing partition, SitePlan.Prefix prefix) {
                 .filter(pulled ->
                         pulled.round() >= partition.receiptOf(pulled.source()).round())
                 .map(PulledRow::row);
+    }
+
+    /** Another site could otherwise grow a row without end, by sending versions of invented sites. */
+    public boolean hasRoom(KeyState state, SharedRow theirs) {
+        return withoutEarlierHomes(read(state).merge(theirs)).isWithinLimits();
     }
 
     /** Returns empty if nothing changes. Storing such a row would send it back and forth forever (L4). */

@@ -1,5 +1,6 @@
 package io.trivet.core.sites;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,13 @@ public record SharedRow(VectorClock clock, VectorClock after, List<Version> vers
     /** A new row inherits no clock. It would otherwise claim writes that it never saw, and remove them (L2). */
     public static final SharedRow NONE = new SharedRow(VectorClock.NONE, VectorClock.NONE, List.of());
 
+    /** The highest MAX_VALUE_SIZE and the clocks. It also fits the versions of each site in a prefix without a home. */
+    private static final int MAX_BYTES = (2 << 20) + (64 << 10);
+
+    private static final int MAX_VERSIONS = 128;
+    private static final int MAX_CLOCK_ENTRIES = 1_000;
+    private static final int MAX_NAME_CHARS = 32;
+
     public SharedRow {
         versions = versions.stream().sorted(Version.ORDER).toList();
     }
@@ -29,6 +37,19 @@ public record SharedRow(VectorClock clock, VectorClock after, List<Version> vers
                 clock.merge(other.clock),
                 after.merge(other.after),
                 Stream.concat(own, unseen).toList());
+    }
+
+    /** Workers and backups rely on these limits. Only the row of another site can exceed them. */
+    public boolean isWithinLimits() {
+        return versions.size() <= MAX_VERSIONS
+                && clock.counts().size() + after.counts().size() <= MAX_CLOCK_ENTRIES
+                && Stream.of(
+                                clock.counts().keySet(),
+                                after.counts().keySet(),
+                                versions.stream().map(Version::site).toList())
+                        .flatMap(Collection::stream)
+                        .allMatch(site -> site.name().length() <= MAX_NAME_CHARS)
+                && SiteCodec.encode(this, SiteCodec::writeRow).length() <= MAX_BYTES;
     }
 
     /** That site has this row or a later one. A row without versions may instead have expired elsewhere. */

@@ -20,7 +20,7 @@ public final class OperationParser {
     /** Leaves room for further writes below 2^53, which JavaScript can still count. */
     private static final long MAX_VERSION = 1L << 52;
 
-    private static final Instant LAST_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
+    public static final Instant LAST_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
     private final JsonReader input;
     private final Syntax syntax;

@@ -166,8 +166,12 @@ public final class RequestFieldParser {
         return header.isEmpty() || header.equals(OCTET_STREAM) ? OCTET_STREAM : mediaType(header);
     }
 
+    public static boolean isMediaType(String text) {
+        return text.length() <= MAX_MEDIA_TYPE_CHARS && MEDIA_TYPE.matcher(text).matches();
+    }
+
     public static String mediaType(String text) {
-        if (text.length() > MAX_MEDIA_TYPE_CHARS || !MEDIA_TYPE.matcher(text).matches()) {
+        if (!isMediaType(text)) {
             throw new ProblemException(
                     ProblemType.MALFORMED_HEADER,
                     "The content type must be a media type of at most " + MAX_MEDIA_TYPE_CHARS

@@ -33,6 +33,7 @@ public final class LinkEndpoints {
     /** Fits a cursor with the longest keys for each of 512 partitions. */
     public static final int MAX_PULL_BYTES = 1_100 << 10;
 
+    private static final int SPARE_CURSORS = 4_096;
     private static final long MAX_READ_MILLIS = 2_500;
 
     private final Backend backend;
@@ -57,8 +58,9 @@ public final class LinkEndpoints {
 
     public Future<ApiResponse> pull(ApiRequest request) {
         requireKnownFormat(request);
-        PullSource.Request pull = parse(request.body());
         SiteLinks.LocalSite site = SiteAccess.local(backend);
+        // A pull that was meant for a larger site must still learn that its URL is wrong.
+        PullSource.Request pull = parse(request.body(), site.partitions() + SPARE_CURSORS);
         return records.offer()
                 .compose(stored -> {
                     check(pull, stored.value().plan(), site, request.caller());
@@ -85,9 +87,9 @@ public final class LinkEndpoints {
         }
     }
 
-    private static PullSource.Request parse(byte[] body) {
+    private static PullSource.Request parse(byte[] body, int maxCursors) {
         try {
-            return SiteCodec.decode(Bytes.of(body), LinkCodec::readPull);
+            return SiteCodec.decode(Bytes.of(body), in -> LinkCodec.readPull(in.allowElements(maxCursors)));
         } catch (IllegalArgumentException malformed) {
             throw JsonReader.malformed("The body is not the request of a linked site.");
         }

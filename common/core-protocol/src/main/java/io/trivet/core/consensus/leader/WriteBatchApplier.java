@@ -106,6 +106,9 @@ public final class WriteBatchApplier {
     /** Repeating a merge changes nothing, so the row need not remember it. */
     private OperationOutcome merge(Operation.Action.Merge merge) {
         Optional<SharedRow> theirs = shared.flatMap(key -> key.admit(merge));
+        if (theirs.isPresent() && !shared.get().hasRoom(state, theirs.get())) {
+            return new OperationOutcome.Done(reply(Kind.LIMIT_EXCEEDED, 0));
+        }
         theirs.flatMap(row -> shared.get().merge(state, row, wallClockMillis)).ifPresent(change -> {
             store(change);
             // Watches take a tombstone for an expiry if its ETag is the row's last step.

@@ -23,7 +23,9 @@ import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SharedRow;
 import io.trivet.core.sites.SiteId;
 import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sites.VectorClock;
 import io.trivet.core.sites.Version;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +154,9 @@ class SharedWritesTest {
             us.key.apply(put(i + "x".repeat(valueBytes)));
             us.key.chosen(10);
             eu.pullFrom(us);
-            assertEquals(i < touches ? Kind.TOUCHED : Kind.NOT_AT_HOME, eu.key.apply(TOUCH).kind());
+            assertEquals(
+                    i < touches ? Kind.TOUCHED : Kind.NOT_AT_HOME,
+                    eu.key.apply(TOUCH).kind());
         }
         assertEquals(touches + 1, eu.values().size());
     }
@@ -215,6 +219,24 @@ class SharedWritesTest {
 
         assertEquals(Set.of(new SiteId("us", 1)), us.row().clock().counts().keySet());
         assertEquals(value("v"), us.row().versions().get(0).value());
+    }
+
+    @Test
+    void mergesCannotGrowARowWithoutEnd() {
+        long planHash = eu.rules.partition().planHash();
+        List<Kind> replies = new ArrayList<>();
+        for (int joinedIn = 1; joinedIn <= 3; joinedIn++) {
+            SiteId invented = new SiteId("us", joinedIn);
+            Version version =
+                    new Version(invented, 1, 1, KeyState.NEVER, (KeyState.Content.Value) value("x".repeat(1 << 20)));
+            SharedRow row = new SharedRow(VectorClock.NONE.raise(invented, 1), VectorClock.NONE, List.of(version));
+            replies.add(eu.key
+                    .apply(new PulledRow(planHash, invented, 1, row).toAction())
+                    .kind());
+        }
+
+        assertEquals(List.of(Kind.REPLACED, Kind.REPLACED, Kind.LIMIT_EXCEEDED), replies);
+        assertEquals(2, eu.values().size());
     }
 
     @Test
