@@ -5,6 +5,7 @@ import io.trivet.backup.format.BackupHeader;
 import io.trivet.client.BackupDownload;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -55,6 +56,10 @@ final class FrameReceiver {
             throw malformed("it has no header");
         }
         JsonObject start = json(in.readInt());
+        for (Object copy : start.getJsonArray("copies", new JsonArray())) {
+            progress.note("This site has only copies of '" + copy + "', so the backup can contain half a transaction"
+                    + " there. Back up that prefix at its home.");
+        }
         int partitions = start.getInteger("partitions", 0);
         progress.update("Copying", 0, partitions, "partitions");
         while (true) {

@@ -1,6 +1,7 @@
 package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -72,7 +73,8 @@ class LinkedSitesIT {
         List.of(eu, us).forEach(site -> writers.add(new SiteWriter(site)));
 
         cutTheLink();
-        us.run("trivet backup --to backups/").exits(0);
+        us.run("trivet backup --to backups/").exits(0).says("only copies of 'home/'");
+        assertFalse(eu.run("trivet backup --to home.backup").exits(0).messages().contains("copies"));
         assertTrue(us.run("trivet backup inspect backups/ --versions").output().matches("(?s)(?=.*ripe).*sweet.*"));
         moveTheHome();
         breakNodes();
@@ -124,6 +126,7 @@ class LinkedSitesIT {
                         .conflicts()
                         .orElseThrow());
         assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
+        us.client().touch(KEY, Duration.ofDays(1)).await();
         assertDeclined("needs-home", us.client().increment(KEY, 1));
         assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());
     }

@@ -16,9 +16,12 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.site.HomeAdvice;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -60,11 +63,16 @@ public final class BackupEndpoints {
         Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
         request.caller().requireList(prefix);
         ClusterMap map = ClusterLookup.requireMap(backend.cluster());
+        return new HomeAdvice(backend).copiesIn(prefix).map(copies -> stream(prefix, map, copies));
+    }
+
+    private ApiResponse stream(Bytes prefix, ClusterMap map, List<String> copies) {
         int partitions = map.partitions().size();
         JsonObject header = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("partitions", partitions)
-                .put("release", Release.OWN.name());
+                .put("release", Release.OWN.name())
+                .put("copies", new JsonArray(copies));
         Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
                 UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
         if (!state.free.tryAcquire()) {
@@ -72,8 +80,7 @@ public final class BackupEndpoints {
                     ProblemType.OVERLOADED,
                     "This node is already sending " + MAX_RUNNING + " backups. Retry later, or use another node.");
         }
-        return Future.succeededFuture(
-                ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, scheduler, state.free::release)));
+        return ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, scheduler, state.free::release));
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */
