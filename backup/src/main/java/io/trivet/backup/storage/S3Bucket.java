@@ -7,8 +7,8 @@ import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -37,6 +37,11 @@ final class S3Bucket {
     private static final int ATTEMPTS = 5;
 
     private static final long FIRST_PAUSE_MILLIS = 500;
+
+    /** These limits are twice the size of a block, and of a page with 1,000 of the longest keys. */
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
+    private static final int MAX_XML_BYTES = 3 << 20;
 
     private final String url;
     private final Client signer;
@@ -117,6 +122,17 @@ final class S3Bucket {
                 .orElseThrow(() -> refusal(response));
     }
 
+    String field(XmlElement parent, String name) throws IOException {
+        require(!parent.childrenWithName(name).isEmpty(), "without the field " + name);
+        return parent.content(name);
+    }
+
+    void require(boolean valid, String fault) throws IOException {
+        if (!valid) {
+            throw new IOException(url + " answers " + fault);
+        }
+    }
+
     IOException refusal(Response response) {
         String reason = parse(response).stream()
                 .flatMap(error -> error.children().stream())
@@ -128,8 +144,11 @@ final class S3Bucket {
 
     private static Optional<XmlElement> parse(Response response) {
         try {
-            return Optional.of(XmlElement.parse(response.contentUtf8()));
-        } catch (XmlParseException notXml) {
+            return Optional.of(response)
+                    .filter(any -> response.content().length <= MAX_XML_BYTES)
+                    .map(any -> XmlElement.parse(response.contentUtf8()));
+        } catch (RuntimeException | StackOverflowError notXml) {
+            // The parser has no limit for the depth of a document.
             return Optional.empty();
         }
     }
@@ -147,14 +166,21 @@ final class S3Bucket {
                 request.header(name, value);
             }
         });
-        CompletableFuture<HttpResponse<byte[]>> pending = http.sendAsync(request.build(), BodyHandlers.ofByteArray());
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
+        CompletableFuture<HttpResponse<Void>> pending =
+                http.sendAsync(request.build(), BodyHandlers.ofByteArrayConsumer(chunk -> {
+                    chunk.ifPresent(received::writeBytes);
+                    if (received.size() > MAX_RESPONSE_BYTES) {
+                        throw new IllegalStateException("its response is far larger than requested");
+                    }
+                }));
         try {
-            HttpResponse<byte[]> response = pending.get(REQUEST_MINUTES, TimeUnit.MINUTES);
+            HttpResponse<Void> response = pending.get(REQUEST_MINUTES, TimeUnit.MINUTES);
             return new ResponseInputStream(
                     () -> {},
                     response.statusCode(),
                     response.headers().map(),
-                    new ByteArrayInputStream(response.body()));
+                    new ByteArrayInputStream(received.toByteArray()));
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             throw new IOException(cause.getMessage() == null ? "cannot connect" : cause.getMessage(), cause);

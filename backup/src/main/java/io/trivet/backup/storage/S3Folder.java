@@ -16,7 +16,13 @@ import java.util.regex.Pattern;
 /** The objects of a bucket whose keys start with a path. */
 final class S3Folder implements BackupFolder {
     private static final int RANGE_NOT_SATISFIABLE = 416;
-    private static final Pattern CONTENT_RANGE = Pattern.compile("bytes \\d+-\\d+/(\\d{1,18})");
+    private static final Pattern CONTENT_RANGE = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d{1,18})");
+
+    /** Fits several 100,000 files. Each page counts too, so that a list of empty pages also ends. */
+    private static final int MAX_LIST_BYTES = 64 << 20;
+
+    private static final int PAGE_BYTES = 16 << 10;
+    private static final int NAME_BYTES = 64;
 
     private final String bucketName;
     private final String path;
@@ -42,20 +48,27 @@ final class S3Folder implements BackupFolder {
     @Override
     public List<String> list() throws IOException {
         List<String> names = new ArrayList<>();
-        List<XmlElement> next = List.of();
+        Optional<String> next = Optional.empty();
+        long size = 0;
         do {
             Request request = bucket.request("")
                     .query("list-type", "2")
                     .query("prefix", path)
                     .query("delimiter", "/");
-            next.forEach(token -> request.query("continuation-token", token.content()));
+            next.ifPresent(token -> request.query("continuation-token", token));
             XmlElement page = bucket.sendForXml(request, "ListBucketResult");
-            page.childrenWithName("Contents")
-                    .forEach(object -> names.add(object.content("Key").substring(path.length())));
-            next = page.content("IsTruncated").equals("true")
-                    ? page.childrenWithName("NextContinuationToken")
-                    : List.of();
-        } while (!next.isEmpty());
+            for (XmlElement object : page.childrenWithName("Contents")) {
+                String key = bucket.field(object, "Key");
+                bucket.require(key.startsWith(path), "with a file of another folder");
+                names.add(key.substring(path.length()));
+                size += key.length() + NAME_BYTES;
+            }
+            size += PAGE_BYTES;
+            bucket.require(size <= MAX_LIST_BYTES, "with too many files for one folder");
+            next = bucket.field(page, "IsTruncated").equals("true")
+                    ? Optional.of(bucket.field(page, "NextContinuationToken"))
+                    : Optional.empty();
+        } while (next.isPresent());
         return names;
     }
 
@@ -78,7 +91,13 @@ final class S3Folder implements BackupFolder {
         Matcher range =
                 CONTENT_RANGE.matcher(response.firstHeader("Content-Range").orElse(""));
         byte[] bytes = response.content();
-        return new Block(bytes, range.matches() ? Long.parseLong(range.group(1)) : bytes.length);
+        long start = range.matches() ? Long.parseLong(range.group(1)) : 0;
+        long fileBytes = range.matches() ? Long.parseLong(range.group(2)) : bytes.length;
+        // The checksum would otherwise blame an intact backup.
+        bucket.require(
+                start == offset && bytes.length >= Math.min(length, fileBytes - offset),
+                "with another part of the file than requested");
+        return new Block(bytes, fileBytes);
     }
 
     @Override

@@ -33,7 +33,7 @@ final class S3Upload extends PendingFile {
         this.key = key;
         part = new byte[Math.toIntExact(Math.max(MIN_PART_BYTES, maxBytes / MAX_PARTS))];
         Request start = bucket.request(key).method(HttpMethod.POST).query("uploads");
-        uploadId = bucket.sendForXml(start, "InitiateMultipartUploadResult").content("UploadId");
+        uploadId = bucket.field(bucket.sendForXml(start, "InitiateMultipartUploadResult"), "UploadId");
     }
 
     @Override
