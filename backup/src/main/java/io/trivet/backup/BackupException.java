@@ -1,5 +1,6 @@
 package io.trivet.backup;
 
+import io.trivet.backup.format.DamagedBackupException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -10,8 +11,10 @@ import java.nio.file.NotDirectoryException;
 public final class BackupException extends RuntimeException {
     /** Only after {@link #INCOMPLETE} can the keys of the cluster have changed. */
     public enum Kind {
-        /** A file cannot be read or written, or it is damaged. */
+        /** A file cannot be read or written. */
         STORAGE,
+        /** A file is not a complete backup. */
+        DAMAGED,
         /** The cluster cannot do the work. */
         CLUSTER,
         /** The backup has no key with the requested prefix. */
@@ -31,7 +34,8 @@ public final class BackupException extends RuntimeException {
 
     /** @param action the start of the message, such as "Cannot read FILE" */
     static BackupException ofStorage(String action, IOException failure) {
-        return new BackupException(Kind.STORAGE, action + ": " + describe(failure) + ".");
+        Kind kind = failure instanceof DamagedBackupException ? Kind.DAMAGED : Kind.STORAGE;
+        return new BackupException(kind, action + ": " + describe(failure) + ".");
     }
 
     /** The messages of these exceptions have only a path. */

@@ -3,6 +3,7 @@ package io.trivet.backup;
 import io.trivet.backup.format.BackupContents;
 import io.trivet.backup.format.BackupEntry;
 import io.trivet.backup.format.BackupReader;
+import io.trivet.backup.format.DamagedBackupException;
 import io.trivet.backup.storage.BackupFolder;
 import io.trivet.backup.storage.BackupLocation;
 import java.io.IOException;
@@ -32,6 +33,33 @@ public final class BackupSource {
             return new BackupSource(location.newestFile(prefix));
         } catch (IOException failure) {
             throw BackupException.ofStorage("Cannot read " + location, failure);
+        }
+    }
+
+    /** Checks the file that {@link #of} chooses. If it is damaged, the error names the newest intact backup. */
+    public static StoredBackup verify(BackupLocation location, String prefix, ProgressListener progress) {
+        try {
+            return of(location, prefix).read(entry -> {}, progress);
+        } catch (BackupException failure) {
+            boolean search = failure.kind() == BackupException.Kind.DAMAGED && location.isFolder();
+            throw search ? failure.followedBy(findIntact(location, prefix, progress)) : failure;
+        }
+    }
+
+    private static String findIntact(BackupLocation folder, String prefix, ProgressListener progress) {
+        try {
+            for (BackupLocation older : folder.files(prefix).stream().skip(1).toList()) {
+                try {
+                    BackupReader.read(new BackupSource(older).new Pass(progress), entry -> {});
+                    return older + " is the newest intact backup.";
+                } catch (DamagedBackupException damaged) {
+                    progress.note("Cannot read " + older + ": " + damaged.getMessage() + ".");
+                }
+            }
+            return "The folder has no intact backup.";
+        } catch (IOException failure) {
+            return BackupException.ofStorage("Cannot check the older backups", failure)
+                    .getMessage();
         }
     }
 

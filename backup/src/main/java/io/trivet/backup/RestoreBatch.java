@@ -35,6 +35,10 @@ final class RestoreBatch {
     private static final int KEYS_PER_READ = 64;
 
     private static final Set<Integer> TEMPORARY_CLIENT_ERRORS = Set.of(408, 412, 429);
+    private static final Set<Integer> ERRORS_OF_A_KEY = Set.of(400, 409, 413, 421);
+
+    /** One key causes these errors for its whole batch. Halving the batch finds that key. */
+    private static final Set<Integer> ERRORS_OF_A_BATCH = Set.of(400, 413);
 
     private final Vertx vertx;
     private final TrivetClient client;
@@ -122,13 +126,24 @@ final class RestoreBatch {
 
     private void write(List<Write> writes) {
         Map<Integer, TrivetException> failures = dryRun || writes.isEmpty() ? Map.of() : send(writes);
+        List<Write> suspects = new ArrayList<>();
         for (int i = 0; i < writes.size(); i++) {
             Write write = writes.get(i);
-            if (failures.containsKey(i)) {
-                retryLater(write.entry(), failures.get(i));
-            } else {
+            TrivetException failure = failures.get(i);
+            if (failure == null) {
                 finish(write.entry(), write.fate());
+            } else if (isTemporary(failure) || !ERRORS_OF_A_KEY.contains(failure.status())) {
+                retryLater(write.entry(), failure);
+            } else if (writes.size() > 1 && ERRORS_OF_A_BATCH.contains(failure.status())) {
+                suspects.add(write);
+            } else {
+                counts.noteRejection(failure.getMessage());
+                finish(write.entry(), Fate.REJECTED);
             }
+        }
+        if (!suspects.isEmpty()) {
+            write(suspects.subList(0, suspects.size() / 2));
+            write(suspects.subList(suspects.size() / 2, suspects.size()));
         }
     }
 

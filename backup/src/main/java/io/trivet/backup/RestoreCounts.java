@@ -1,12 +1,14 @@
 package io.trivet.backup;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /** Counts what a restore does with the keys of a backup. This class is thread-safe. */
 public final class RestoreCounts {
-    private static final int NAMED_CONFLICTS = 5;
+    private static final int NAMED_KEYS = 5;
 
     /** The fate of one key. */
     public enum Fate {
@@ -18,6 +20,8 @@ public final class RestoreCounts {
         KEPT,
         /** The key exists with another value, which fails the restore. */
         CONFLICTING,
+        /** The cluster does not accept the key, which fails the restore at its end. */
+        REJECTED,
         EXPIRED,
         /** The key belongs to a lock, a semaphore or an election. */
         LOCKS,
@@ -26,14 +30,22 @@ public final class RestoreCounts {
     }
 
     private final long[] counts = new long[Fate.values().length];
-    private final List<String> conflicts = new ArrayList<>();
+    private final Map<Fate, List<String>> named = new EnumMap<>(Fate.class);
+    private String rejection = "";
     private long keysWithFurtherVersions;
 
     synchronized void add(Fate fate, String key) {
-        counts[fate.ordinal()]++;
-        if (fate == Fate.CONFLICTING && conflicts.size() < NAMED_CONFLICTS) {
-            conflicts.add(key);
+        if (++counts[fate.ordinal()] <= NAMED_KEYS) {
+            named.computeIfAbsent(fate, first -> new ArrayList<>()).add(key);
         }
+    }
+
+    synchronized void noteRejection(String reason) {
+        rejection = reason;
+    }
+
+    synchronized String lastRejection() {
+        return rejection;
     }
 
     public synchronized long of(Fate fate) {
@@ -53,7 +65,8 @@ public final class RestoreCounts {
         return LongStream.of(counts).sum();
     }
 
-    synchronized List<String> someConflicts() {
-        return List.copyOf(conflicts);
+    /** Names the first keys with this fate, for a message. There must be one. */
+    synchronized String someKeys(Fate fate) {
+        return "'" + String.join("', '", named.get(fate)) + "'" + (of(fate) > NAMED_KEYS ? " and more" : "");
     }
 }

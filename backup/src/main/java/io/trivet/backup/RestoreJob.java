@@ -55,7 +55,8 @@ public final class RestoreJob {
     }
 
     /**
-     * A dry run returns its counts even if keys conflict; see {@link #requireNoConflicts}.
+     * A dry run returns its counts even if keys conflict; see {@link #requireNoConflicts}. A restore returns them even
+     * if the cluster rejects keys; see {@link #requireNoRejections}.
      *
      * @throws BackupException if the restore fails
      * @throws TrivetException if the cluster is unreachable or refuses the user; no key has changed then
@@ -104,12 +105,23 @@ public final class RestoreJob {
                     Kind.CONFLICT,
                     String.format(
                             Locale.ROOT,
-                            "%,d %s another value than in the backup: '%s'%s."
+                            "%,d %s another value than in the backup: %s."
                                     + " Choose --existing keep or --existing overwrite.",
                             conflicts,
                             conflicts == 1 ? "key exists with" : "keys exist with",
-                            String.join("', '", counts.someConflicts()),
-                            conflicts > counts.someConflicts().size() ? " and more" : ""));
+                            counts.someKeys(Fate.CONFLICTING)));
+        }
+    }
+
+    public static void requireNoRejections(RestoreCounts counts) {
+        long rejected = counts.of(Fate.REJECTED);
+        if (rejected > 0) {
+            throw new BackupException(
+                    Kind.INCOMPLETE,
+                    "The restore is incomplete: the cluster has rejected " + rejected
+                            + (rejected == 1 ? " key: " : " keys: ")
+                            + counts.someKeys(Fate.REJECTED) + ". All other keys are restored. Remove the cause or"
+                            + " use --skip, and run the command again. The last error was: " + counts.lastRejection());
         }
     }
 
@@ -214,7 +226,7 @@ public final class RestoreJob {
             }
             // A waiting batch must not hold the further versions, because its limit does not count them.
             batch.add(new BackupEntry(shown.key(), shown.version(), shown.expiryMillis(), shown.type(), shown.value()));
-            batchBytes += shown.key().length() + shown.value().length;
+            batchBytes += shown.key().length() + shown.type().length() + shown.value().length;
             if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
                 send();
                 // The second half waits in the executor, so that no thread idles behind one slow batch.

@@ -53,7 +53,9 @@ abstract class BackupFileCommand {
     }
 
     final StoredBackup verify(StandardStreams streams) {
-        return BackupOutput.run(streams, progress -> open().read(entry -> {}, progress));
+        return BackupOutput.run(
+                streams,
+                progress -> BackupSource.verify(BackupLocation.parse(source, System.getenv()), prefix, progress));
     }
 
     @Command(

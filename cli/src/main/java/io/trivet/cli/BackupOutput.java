@@ -42,7 +42,7 @@ final class BackupOutput implements ProgressListener {
 
     static CliFailure withExitCode(BackupException failure) {
         int code = switch (failure.kind()) {
-            case STORAGE -> CliFailure.LOCAL;
+            case STORAGE, DAMAGED -> CliFailure.LOCAL;
             case CLUSTER -> CliFailure.NOT_DONE;
             case NO_KEYS -> CliFailure.NOT_FOUND;
             case CONFLICT -> CliFailure.CONDITION_FAILED;

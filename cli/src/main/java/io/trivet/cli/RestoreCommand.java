@@ -66,8 +66,9 @@ final class RestoreCommand extends ClientCommand {
         tellFurtherVersions(result);
         try {
             RestoreJob.requireNoConflicts(result.counts());
-        } catch (BackupException conflict) {
-            throw BackupOutput.withExitCode(conflict);
+            RestoreJob.requireNoRejections(result.counts());
+        } catch (BackupException failure) {
+            throw BackupOutput.withExitCode(failure);
         }
         return 0;
     }
@@ -113,6 +114,7 @@ final class RestoreCommand extends ClientCommand {
             case UNCHANGED -> "Already as in the backup";
             case KEPT -> dryRun ? "Keys to keep" : "Kept keys";
             case CONFLICTING -> "Keys with another value";
+            case REJECTED -> "Rejected by the cluster";
             case EXPIRED -> "Left out: expired";
             case LOCKS -> "Left out: keys of locks";
             case SKIPPED -> "Left out: --skip, console";

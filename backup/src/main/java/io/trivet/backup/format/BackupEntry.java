@@ -19,7 +19,9 @@ import java.util.Optional;
 public record BackupEntry(
         String key, long version, long expiryMillis, String type, byte[] value, List<SavedVersion> versions) {
     /** Far above the largest value of a cluster. It keeps a damaged length from exhausting the memory. */
-    private static final int MAX_VALUE_BYTES = 32 << 20;
+    private static final int MAX_VALUE_BYTES = 4 << 20;
+
+    private static final int MAX_VERSIONS_BYTES = 32 << 20;
 
     /** This bit in the length of the type says that versions follow the value. */
     private static final int HAS_VERSIONS = 0x8000;
@@ -77,15 +79,21 @@ public record BackupEntry(
         String type = readAscii(in, typeField & ~HAS_VERSIONS);
         byte[] value = readBytes(in, in.readInt());
         List<SavedVersion> versions = new ArrayList<>();
+        int bytes = 0;
         for (int left = (typeField & HAS_VERSIONS) == 0 ? 0 : in.readUnsignedShort(); left > 0; left--) {
             boolean shown = versions.isEmpty();
-            versions.add(new SavedVersion(
+            SavedVersion next = new SavedVersion(
                     readAscii(in, in.readUnsignedShort()),
                     in.readLong(),
                     in.readLong(),
                     shown ? expiryMillis : in.readLong(),
                     shown ? type : readAscii(in, in.readUnsignedShort()),
-                    shown ? value : readBytes(in, in.readInt())));
+                    shown ? value : readBytes(in, in.readInt()));
+            bytes += next.site().length() + next.type().length() + next.value().length;
+            if (bytes > MAX_VERSIONS_BYTES) {
+                throw new DamagedBackupException("it contains an impossibly large key");
+            }
+            versions.add(next);
         }
         return new BackupEntry(key, version, expiryMillis, type, value, versions);
     }

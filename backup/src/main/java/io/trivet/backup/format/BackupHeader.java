@@ -56,6 +56,6 @@ public record BackupHeader(String clusterId, Instant moment, String prefix, Stri
     }
 
     static IOException notABackup() {
-        return new IOException("the file is not a Trivet backup, or its start is damaged");
+        return new DamagedBackupException();
     }
 }

@@ -61,14 +61,19 @@ public record BackupLocation(BackupFolder folder, String name) {
 
     /** Returns this file, or else the folder's newest backup that was made with this prefix or without any. */
     public BackupLocation newestFile(String prefix) throws IOException {
-        if (!isFolder()) {
-            return this;
-        }
-        return backups(Pattern.quote(ending(prefix)) + "|" + Pattern.quote(ending("")))
+        return files(prefix).stream()
                 .findFirst()
-                .map(newest -> new BackupLocation(folder, newest))
                 .orElseThrow(() -> new IOException("the folder has no backup of all keys"
                         + (prefix.isEmpty() ? "" : " or of this prefix") + ". Name a file in it"));
+    }
+
+    /** Returns all files from which {@link #newestFile} chooses, the newest first. */
+    public List<BackupLocation> files(String prefix) throws IOException {
+        return isFolder()
+                ? backups(Pattern.quote(ending(prefix)) + "|" + Pattern.quote(ending("")))
+                        .map(file -> new BackupLocation(folder, file))
+                        .toList()
+                : List.of(this);
     }
 
     /**

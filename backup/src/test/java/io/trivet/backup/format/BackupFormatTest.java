@@ -9,9 +9,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
@@ -88,6 +90,22 @@ class BackupFormatTest {
             refusal(compress(flip(content, position)));
         }
         refusal(compress(Arrays.copyOf(content, content.length + 1)));
+    }
+
+    @Test
+    void refusesHugeLengthsBeforeItReadsTheirBytes() throws IOException {
+        byte[] header = decompress(file());
+        ByteBuffer.wrap(header).putInt(10, 30 << 20);
+        SavedVersion large = new SavedVersion("eu.1", 1, 1, 0, "a/b", new byte[2 << 20]);
+        byte[] versions = new BackupEntry("k", 1, 0, "a/b", new byte[0], Collections.nCopies(18, large)).encode();
+        byte[] value = new BackupEntry("k", 1, 0, "a/b", new byte[5 << 20]).encode();
+
+        assertEquals("the backup is damaged: it contains an impossible length", refusal(compress(header)));
+        for (byte[] entry : List.of(versions, value)) {
+            assertThrows(
+                    DamagedBackupException.class,
+                    () -> BackupEntry.read(new DataInputStream(new ByteArrayInputStream(entry))));
+        }
     }
 
     @Test

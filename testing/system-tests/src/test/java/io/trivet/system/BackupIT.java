@@ -11,6 +11,8 @@ import io.trivet.api.LockOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.backup.BackupSource;
 import io.trivet.backup.format.BackupEntry;
+import io.trivet.backup.format.BackupHeader;
+import io.trivet.backup.format.BackupWriter;
 import io.trivet.backup.storage.BackupLocation;
 import io.trivet.client.Batch;
 import io.trivet.client.Lease;
@@ -24,9 +26,11 @@ import io.trivet.system.backup.SlidingWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,6 +142,16 @@ class BackupIT {
         run("head -c -1 backups/* >cut.backup; trivet restore cut.backup --existing overwrite")
                 .exits(1)
                 .says("it ends too early. No key was changed.");
+        run("""
+                mkdir mixed
+                cp backups/* mixed/trivet-20270101T000000Z.backup
+                cp backups/* mixed/trivet-20270102T000000Z.backup
+                cp cut.backup mixed/trivet-20270103T000000Z.backup
+                echo text >mixed/trivet-20270104T000000Z.backup
+                trivet backup verify mixed/""")
+                .exits(1)
+                .says("20270104T000000Z.backup: the file is not a Trivet backup")
+                .says("20270102T000000Z.backup is the newest intact backup.");
         run("trivet restore backups/ --prefix shop/").exits(4).says("'shop/changed'");
         Waits.awaitInCluster(() -> client.get("shop/brief").await().isEmpty());
         String overwrite = "trivet restore backups/ --prefix shop/ --existing overwrite --skip shop/cache/ -o json";
@@ -154,6 +168,31 @@ class BackupIT {
 
         assertEquals(List.of(1, 1), counts(run(overwrite).json(), "overwritten", "unchanged"));
         assertEquals("old", get("shop/changed").text());
+    }
+
+    /** A node of 1.0.0 stores such rows if a linked site sends them. */
+    @Test
+    @Order(2)
+    void aRestoreGoesOnAfterRejectedKeys() throws IOException {
+        try (OutputStream out = Files.newOutputStream(directory.resolve("odd.backup"))) {
+            BackupWriter writer = new BackupWriter(out, new BackupHeader("c", Instant.EPOCH, "odd/", "1.0.0"));
+            writer.write(new BackupEntry("odd/a", 1, 0, "a/b", new byte[1]));
+            writer.write(new BackupEntry("odd/bad-expiry", 1, Long.MAX_VALUE - 1, "a/b", new byte[1]));
+            writer.write(new BackupEntry("odd/bad-type", 1, 0, "", new byte[1]));
+            writer.write(new BackupEntry("odd/b", 1, 0, "a/b", new byte[1]));
+            writer.write(new BackupEntry("odd/bad-size", 1, 0, "a/b", new byte[2 << 20]));
+            writer.write(new BackupEntry("odd/c", 1, 0, "a/b", new byte[1]));
+            writer.finish();
+        }
+
+        run("trivet restore odd.backup")
+                .exits(6)
+                .says("rejected 3 keys")
+                .says("'odd/bad-expiry'")
+                .says("'odd/bad-type'")
+                .says("'odd/bad-size'");
+
+        assertEquals(List.of("odd/a", "odd/b", "odd/c"), keys("odd/"));
     }
 
     @Test
