@@ -589,7 +589,8 @@ paths:
       summary: Check, read and write several keys, all or nothing
       description: |
         If all conditions hold, all operations take effect at one moment. Otherwise nothing changes. Conditions and gets
-        see the state before the writes. A transaction without writes ignores `Idempotency-Key`.
+        see the state before the writes. A transaction without writes ignores `Idempotency-Key`. Gets of shared keys
+        whose home is another site can show half a transaction of that site.
 
         A transaction names at most 128 different keys, with at most one get and one write for each. The values of its
         puts may have 1 MiB together, and so may the values of its gets.
