@@ -18,9 +18,12 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.site.SiteAccess;
+import io.trivet.http.site.HomeAdvice;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -66,16 +69,17 @@ public final class BackupEndpoints {
         return SiteAccess.records(backend)
                 .versionToSave()
                 .recover(SiteAccess::unavailable)
-                .map(planVersion -> stream(prefix, map, planVersion));
+                .compose(planVersion -> new HomeAdvice(backend).copiesIn(prefix).map(copies -> stream(prefix, map, planVersion, copies)));
     }
 
-    private ApiResponse stream(Bytes prefix, ClusterMap map, int planVersion) {
+    private ApiResponse stream(Bytes prefix, ClusterMap map, int planVersion, List<String> copies) {
         int partitions = map.partitions().size();
         JsonObject header = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("partitions", partitions)
                 .put("release", Release.OWN.name())
-                .put(PLAN_VERSION, planVersion);
+                .put(PLAN_VERSION, planVersion)
+                .put("copies", new JsonArray(copies));
         Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
                 UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
         if (!state.free.tryAcquire()) {

@@ -39,6 +39,20 @@ public final class HomeAdvice {
         return new HomeAdvice(() -> read.updateAndGet(known -> known == null ? offer.get() : known));
     }
 
+    /** Returns the shared prefixes that have another home, and that overlap with this prefix. */
+    public Future<List<String>> copiesIn(Bytes keys) {
+        return offer.get()
+                .map(stored -> stored.plan().prefixes().stream()
+                        .filter(prefix -> prefix.start().startsWith(keys) || keys.startsWith(prefix.start()))
+                        .filter(prefix -> prefix.home()
+                                .filter(home ->
+                                        !home.name().equals(stored.proposal().self()))
+                                .isPresent())
+                        .map(prefix -> prefix.start().text())
+                        .toList())
+                .recover(SiteAccess::unavailable);
+    }
+
     public Route.Endpoint addTo(Route.Endpoint endpoint) {
         return request -> {
             // The callback must not keep the request's body in memory.
@@ -87,7 +101,8 @@ public final class HomeAdvice {
             return declined.as(
                     ProblemType.NEEDS_HOME,
                     subject + " has no home, so it allows no locks, increments, transactions, If-None-Match"
-                            + " or values above 256 KiB. Nothing was changed. Use a prefix with a home.");
+                            + " or values above 256 KiB, and no touch of a key with a large conflict."
+                            + " Nothing was changed. Use a prefix with a home, or resolve the conflict.");
         }
         String home = prefix.home().get().name();
         List<String> urls = proposal.urls().getOrDefault(home, List.of());
