@@ -56,10 +56,6 @@ final class FrameReceiver {
             throw malformed("it has no header");
         }
         JsonObject start = json(in.readInt());
-        for (Object copy : start.getJsonArray("copies", new JsonArray())) {
-            progress.note("This site has only copies of '" + copy + "', so the backup can contain half a transaction"
-                    + " there. Back up that prefix at its home.");
-        }
         int partitions = start.getInteger("partitions", 0);
         progress.update("Copying", 0, partitions, "partitions");
         while (true) {
@@ -74,13 +70,18 @@ final class FrameReceiver {
                             "Copying", json(length).getInteger("copied_partitions", 0), partitions, "partitions");
                 case 'F' -> throw new NotDoneException(GIVEN_UP, json(length).getString("detail"));
                 case 'E' -> {
-                    Instant moment = Instant.parse(json(length).getString("moment", ""));
+                    JsonObject end = json(length);
+        for (Object copy : end.getJsonArray("copies", new JsonArray())) {
+            progress.note("This site has only copies of '" + copy + "', so the backup can contain half a transaction"
+                    + " there. Back up that prefix at its home.");
+        }
+                    Instant moment = Instant.parse(end.getString("moment", ""));
                     return new BackupHeader(
                             start.getString("cluster_id"),
                             moment,
                             prefix,
                             start.getString("release"),
-                            start.getInteger("plan_version", 0));
+                            end.getInteger("plan_version", 0));
                 }
                 default -> throw malformed("it has a frame of the unknown type " + type);
             }

@@ -92,7 +92,7 @@ final class BackupEndpointsTest {
                         "C00000001" + "00016b" + "0000000000000003" + "00000000000000ff" + "000174" + "0000000176",
                         "U00000001" + "000164" + "0000000000000000"),
                 frames.subList(1, frames.size() - 1));
-        assertTrue(frames.get(frames.size() - 1).matches("E\\{\"moment\":\".*Z\",\"holds\":1}"), frames::toString);
+        assertTrue(frames.get(frames.size() - 1).matches("E\\{\"moment\":\".*Z\",\"holds\":1,.*}"), frames::toString);
     }
 
     @Test
@@ -136,8 +136,8 @@ final class BackupEndpointsTest {
     void theBackupOfARestoredClusterKeepsTheVersionOfThePlan() throws IOException, InterruptedException {
         SERVER.backups = (request, timeout) -> respond(Status.DONE);
         SERVER.post("/v1/restore?plan_version=5").is(200);
-        String header = frames("/v1/backup").get(0);
-        assertTrue(header.endsWith("\"plan_version\":5}"), header);
+        List<String> frames = frames("/v1/backup");
+        assertTrue(frames.get(frames.size() - 1).contains("\"plan_version\":5,"), frames::toString);
     }
 
     @Test

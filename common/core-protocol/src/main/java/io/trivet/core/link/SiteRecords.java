@@ -67,12 +67,6 @@ public final class SiteRecords {
                         : replace(RESTORED, Bytes.utf8(Integer.toString(version)), stored.unchanged));
     }
 
-    /** Returns the version of the plan that a backup must note (L16). */
-    public Future<Integer> versionToSave() {
-        return offer().compose(offer ->
-                restoredVersion().map(restored -> Math.max(offer.value.plan().version(), restored.value.orElse(0))));
-    }
-
     public Future<SiteReport> report() {
         return read(REPORT, bytes -> SiteCodec.decode(bytes, SiteReport::read), SiteReport.NONE)
                 .map(Stored::value);

@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import java.util.function.Supplier;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupSettings;
@@ -66,20 +67,11 @@ public final class BackupEndpoints {
         Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
         request.caller().requireList(prefix);
         ClusterMap map = ClusterLookup.requireMap(backend.cluster());
-        return SiteAccess.records(backend)
-                .versionToSave()
-                .recover(SiteAccess::unavailable)
-                .compose(planVersion -> new HomeAdvice(backend).copiesIn(prefix).map(copies -> stream(prefix, map, planVersion, copies)));
-    }
-
-    private ApiResponse stream(Bytes prefix, ClusterMap map, int planVersion, List<String> copies) {
         int partitions = map.partitions().size();
         JsonObject header = new JsonObject()
                 .put("cluster_id", map.clusterId().toString())
                 .put("partitions", partitions)
-                .put("release", Release.OWN.name())
-                .put(PLAN_VERSION, planVersion)
-                .put("copies", new JsonArray(copies));
+                .put("release", Release.OWN.name());
         Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
                 UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
         if (!state.free.tryAcquire()) {
@@ -87,7 +79,8 @@ public final class BackupEndpoints {
                     ProblemType.OVERLOADED,
                     "This node is already sending " + MAX_RUNNING + " backups. Retry later, or use another node.");
         }
-        return ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, scheduler, state.free::release));
+        Supplier<Future<JsonObject>> sites = () -> SiteAccess.describeBackup(backend, prefix);
+        return Future.succeededFuture(ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, state.free::release)));
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */

@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.link.LinkException;
+import java.util.function.Supplier;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupSink;
@@ -36,13 +38,16 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
 
     private final JsonObject header;
     private final BackupDriver driver;
+    private final Supplier<Future<JsonObject>> sites;
     private final Scheduler scheduler;
     private final Runnable onClosed;
     private Optional<HttpServerResponse> response = Optional.empty();
     private Future<Void> lastWrite = Future.succeededFuture();
     private boolean closed;
 
-    BackupStream(JsonObject header, Function<BackupSink, BackupDriver> driver, Scheduler scheduler, Runnable onClosed) {
+    /** @param sites is asked last, so that an unavailable partition delays the stream and not its start */
+    BackupStream(JsonObject header, Function<BackupSink, BackupDriver> driver, Supplier<Future<JsonObject>> sites, Scheduler scheduler, Runnable onClosed) {
+        this.sites = sites;
         this.header = header;
         this.driver = driver.apply(this);
         this.scheduler = scheduler;
@@ -54,7 +59,7 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
         response = Optional.of(httpResponse);
         write('H', header);
         reportProgress();
-        driver.run().onComplete(this::succeed, this::fail);
+        driver.run().onComplete(result -> sites.get().onComplete(facts -> succeed(result, facts), this::fail), this::fail);
     }
 
     private void reportProgress() {
@@ -64,14 +69,14 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
         }
     }
 
-    private void succeed(BackupDriver.Result result) {
+    private void succeed(BackupDriver.Result result, JsonObject facts) {
         String moment = Instant.ofEpochMilli(result.momentMillis()).toString();
         LOG.info("Sent a backup of the moment {}. Holds on writes: {}", moment, result.holds());
-        end('E', new JsonObject().put("moment", moment).put("holds", result.holds()));
+        end('E', new JsonObject().put("moment", moment).put("holds", result.holds()).mergeIn(facts));
     }
 
     private void fail(Throwable cause) {
-        if (cause instanceof BackupDriver.FailedException) {
+        if (cause instanceof BackupDriver.FailedException || cause instanceof LinkException) {
             LOG.warn("A backup has failed. {}", cause.getMessage());
         } else if (!closed && lastWrite.succeeded()) {
             LOG.error("A backup has failed with an internal error. Please report this as a bug.", cause);

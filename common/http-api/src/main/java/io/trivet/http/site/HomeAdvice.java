@@ -39,20 +39,6 @@ public final class HomeAdvice {
         return new HomeAdvice(() -> read.updateAndGet(known -> known == null ? offer.get() : known));
     }
 
-    /** Returns the shared prefixes that have another home, and that overlap with this prefix. */
-    public Future<List<String>> copiesIn(Bytes keys) {
-        return offer.get()
-                .map(stored -> stored.plan().prefixes().stream()
-                        .filter(prefix -> prefix.start().startsWith(keys) || keys.startsWith(prefix.start()))
-                        .filter(prefix -> prefix.home()
-                                .filter(home ->
-                                        !home.name().equals(stored.proposal().self()))
-                                .isPresent())
-                        .map(prefix -> prefix.start().text())
-                        .toList())
-                .recover(SiteAccess::unavailable);
-    }
-
     public Route.Endpoint addTo(Route.Endpoint endpoint) {
         return request -> {
             // The callback must not keep the request's body in memory.

@@ -1,5 +1,11 @@
 package io.trivet.http.site;
 
+import io.trivet.core.backup.BackupSettings;
+import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.data.Bytes;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
 import io.trivet.core.link.LinkException;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
@@ -24,12 +30,34 @@ public final class SiteAccess {
         return new SiteRecords(operation -> backend.operations().submit(operation.withTimeoutMillis(timeoutMillis)));
     }
 
+    /** Returns the fields that the last frame of a backup of these keys has about linked sites. */
+    public static Future<JsonObject> describeBackup(Backend backend, Bytes keys) {
+        SiteRecords records = records(backend, BackupSettings.DEFAULTS.patienceMillis());
+        return records.offer()
+                .compose(offer -> records.restoredVersion()
+                        .map(restored -> JsonObject.of(
+                                "plan_version",
+                                Math.max(offer.value().plan().version(), restored.value().orElse(0)),
+                                "copies",
+                                new JsonArray(copiesIn(offer.value(), keys)))));
+    }
+
+    /** Returns the shared prefixes that have another home, and that overlap with these keys. */
+    private static List<String> copiesIn(SiteOffer offer, Bytes keys) {
+        String self = offer.proposal().self();
+        return offer.plan().prefixes().stream()
+                .filter(prefix -> prefix.start().startsWith(keys) || keys.startsWith(prefix.start()))
+                .filter(prefix -> prefix.home().filter(home -> !home.name().equals(self)).isPresent())
+                .map(prefix -> prefix.start().text())
+                .toList();
+    }
+
     static SiteLinks.LocalSite local(Backend backend) {
         return SiteLinks.LocalSite.of(ClusterLookup.requireMap(backend.cluster()));
     }
 
     /** Use this only for steps that change nothing that a client can see. */
-    public static <T> Future<T> unavailable(Throwable cause) {
+    static <T> Future<T> unavailable(Throwable cause) {
         boolean expected = cause instanceof LinkException || cause instanceof UnavailableException;
         return Future.failedFuture(
                 expected
