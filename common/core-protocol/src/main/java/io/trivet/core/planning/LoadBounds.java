@@ -31,6 +31,8 @@ final class LoadBounds {
         this.high = new int[candidates.zoneCount()];
         // With an even number of replicas, the loss of half of them already costs the quorum.
         this.zoneLimit = IntStream.of((replicas - 1) / 2, replicas / 2)
+                // While a running cluster gets its zones, the first two workers with one would receive all partitions.
+                .filter(limit -> candidates.allHaveZones())
                 .filter(limit -> total(zone -> share(zone, limit)) + EPSILON >= replicas)
                 .findFirst()
                 .orElse(replicas);

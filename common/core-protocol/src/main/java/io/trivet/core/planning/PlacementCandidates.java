@@ -1,5 +1,6 @@
 package io.trivet.core.planning;
 
+import io.trivet.core.topology.WorkerInfo;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ final class PlacementCandidates {
     private final int[] zoneOf;
     private final int[] leaderRanks;
     private final int[][] workersByZone;
+    private final boolean allHaveZones;
 
     PlacementCandidates(Collection<Placement.Candidate> candidates) {
         List<Placement.Candidate> sorted = candidates.stream()
@@ -32,6 +34,7 @@ final class PlacementCandidates {
                 .distinct()
                 .sorted()
                 .toList();
+        allHaveZones = !zones.contains(WorkerInfo.DEFAULT_ZONE);
         zoneOf = sorted.stream().mapToInt(each -> zones.indexOf(each.zone())).toArray();
         leaderRanks = sorted.stream().mapToInt(Placement.Candidate::leaderRank).toArray();
         workersByZone = new int[zones.size()][];
@@ -59,6 +62,10 @@ final class PlacementCandidates {
 
     int leaderRank(int worker) {
         return leaderRanks[worker];
+    }
+
+    boolean allHaveZones() {
+        return allHaveZones;
     }
 
     int zoneCount() {

@@ -35,6 +35,9 @@ public record WorkerInfo(
         REMOVED
     }
 
+    /** The zone of a node that was given none. */
+    public static final String DEFAULT_ZONE = "default";
+
     /** The maximum length of a name, address or zone in UTF-8. */
     public static final int MAX_TEXT_BYTES = 255;
 

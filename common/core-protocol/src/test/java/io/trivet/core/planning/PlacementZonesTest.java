@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.topology.PartitionPlacement;
+import io.trivet.core.topology.WorkerInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,6 +77,14 @@ class PlacementZonesTest {
 
         assertTrue(PlacementFixtures.crowded(placement, unequal).isEmpty());
         assertEquals(Map.of(0, 128, 1, 128, 2, 64, 3, 64), PlacementFixtures.loads(placement));
+    }
+
+    @Test
+    void theCapHoldsUntilAllWorkersHaveAZone() {
+        List<Placement.Candidate> mixed = zones(1, 1);
+        IntStream.range(2, 14).forEach(worker -> mixed.add(new Placement.Candidate(worker, WorkerInfo.DEFAULT_ZONE)));
+
+        assertEquals(34, PlacementFixtures.maxLoad(Placement.initial(PARTITIONS, mixed, REPLICAS)));
     }
 
     /** One of two zones has a majority in any case, so a full disk in the small zone would gain nothing. */

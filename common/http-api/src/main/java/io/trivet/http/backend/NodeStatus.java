@@ -3,6 +3,7 @@ package io.trivet.http.backend;
 import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.upgrade.Release;
 import java.util.List;
 import java.util.OptionalInt;
@@ -40,7 +41,7 @@ public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeat
      */
     public record Node(String name, OptionalInt number, String url, String zone, Release release) {
         /** The zone of a node without the setting {@code ZONE}. */
-        public static final String DEFAULT_ZONE = "default";
+        public static final String DEFAULT_ZONE = WorkerInfo.DEFAULT_ZONE;
     }
 
     /**
