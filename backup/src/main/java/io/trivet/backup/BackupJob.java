@@ -41,7 +41,7 @@ public final class BackupJob {
     }
 
     /**
-     * @param keep how many backups of this prefix stay in the target's folder, or 0 for all
+     * @param keep how many backups of this cluster and prefix stay in the target's folder, or 0 for all
      * @throws BackupException if the backup fails
      * @throws TrivetException if the cluster is unreachable or refuses the user
      */
@@ -60,7 +60,7 @@ public final class BackupJob {
             report();
         }
         if (keep > 0) {
-            deleteOlderBackups(target.fileFor(stored.contents().header().moment(), prefix), keep);
+            deleteOlderBackups(target, stored.contents().header(), keep);
         }
         return stored;
     }
@@ -140,9 +140,10 @@ public final class BackupJob {
         }
     }
 
-    private void deleteOlderBackups(BackupLocation file, int keep) {
+    private void deleteOlderBackups(BackupLocation target, BackupHeader header, int keep) {
+        BackupLocation file = target.fileFor(header.moment(), prefix);
         try {
-            file.deleteOlderBackups(prefix, keep).forEach(path -> progress.note("Deleted " + path + "."));
+            file.deleteOlderBackups(header, keep, progress::note);
         } catch (IOException failure) {
             throw BackupException.ofStorage("Saved " + file + ", but cannot delete older backups", failure);
         }

@@ -26,6 +26,15 @@ public final class BackupReader {
         }
     }
 
+    /** Needs only the start of a file, and so cannot check the checksum. */
+    public static BackupHeader readHeader(InputStream source) throws IOException {
+        try (DataInputStream in = new DataInputStream(decompress(source))) {
+            return BackupHeader.read(in);
+        } catch (EOFException | ZipException damaged) {
+            throw BackupHeader.notABackup();
+        }
+    }
+
     private static InputStream decompress(InputStream source) throws IOException {
         try {
             return new GZIPInputStream(source, BackupWriter.BUFFER_BYTES);

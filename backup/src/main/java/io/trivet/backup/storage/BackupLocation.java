@@ -1,5 +1,8 @@
 package io.trivet.backup.storage;
 
+import io.trivet.backup.format.BackupHeader;
+import io.trivet.backup.format.BackupReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +31,7 @@ public record BackupLocation(BackupFolder folder, String name) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final int MAX_LABEL_LENGTH = 32;
+    private static final int MAX_HEADER_BYTES = 64 << 10;
 
     /** @throws IllegalArgumentException if the text or a variable for S3 is wrong */
     public static BackupLocation parse(String text, Map<String, String> environment) {
@@ -77,21 +82,38 @@ public record BackupLocation(BackupFolder folder, String name) {
     }
 
     /**
-     * Keeps this file and the newest other backups of the prefix, and returns the paths of the deleted backups.
+     * Keeps this file and the cluster's newest other backups of the prefix. The backups of other clusters stay, because
+     * an empty cluster may have replaced the one that had the keys.
      *
      * @param keep includes this file. It stays, and so do all newer ones, even if a wrong clock has made it look old.
+     * @param notes is told which files were deleted, and which were left alone
      */
-    public List<String> deleteOlderBackups(String prefix, int keep) throws IOException {
-        List<String> older = backups(Pattern.quote(ending(prefix)))
-                .filter(other -> !other.equals(name))
+    public void deleteOlderBackups(BackupHeader own, int keep, Consumer<String> notes) throws IOException {
+        List<String> older = backups(Pattern.quote(ending(own.prefix())))
+                .filter(other -> !other.equals(name) && isOfCluster(other, own.clusterId(), notes))
                 .skip(keep - 1)
                 // Otherwise two backups that finish together could delete each other.
                 .filter(other -> other.compareTo(name) < 0)
                 .toList();
         for (String other : older) {
             folder.delete(other);
+            notes.accept("Deleted " + folder.pathOf(other) + ".");
         }
-        return older.stream().map(folder::pathOf).toList();
+    }
+
+    private boolean isOfCluster(String file, String clusterId, Consumer<String> notes) {
+        String reason = "it is from another cluster";
+        try {
+            byte[] start = folder.read(file, 0, MAX_HEADER_BYTES).bytes();
+            if (clusterId.equals(
+                    BackupReader.readHeader(new ByteArrayInputStream(start)).clusterId())) {
+                return true;
+            }
+        } catch (IOException unreadable) {
+            reason = "its cluster cannot be read: " + unreadable.getMessage();
+        }
+        notes.accept("Kept " + folder.pathOf(file) + ", because " + reason + ".");
+        return false;
     }
 
     /** Returns the newest first. */

@@ -3,12 +3,16 @@ package io.trivet.backup.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.backup.format.BackupHeader;
+import io.trivet.backup.format.BackupWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupLocationTest {
+    private final List<String> notes = new ArrayList<>();
+
     @TempDir
     Path directory;
 
@@ -24,9 +30,19 @@ class BackupLocationTest {
     }
 
     private BackupLocation backup(int second, String prefix) throws IOException {
-        BackupLocation file = folder().fileFor(Instant.ofEpochSecond(second), prefix);
-        Files.createFile(Path.of(file.toString()));
+        return backup(header("ours", second, prefix));
+    }
+
+    private BackupLocation backup(BackupHeader header) throws IOException {
+        BackupLocation file = folder().fileFor(header.moment(), header.prefix());
+        try (OutputStream out = Files.newOutputStream(Path.of(file.toString()))) {
+            new BackupWriter(out, header).finish();
+        }
         return file;
+    }
+
+    private static BackupHeader header(String cluster, int second, String prefix) {
+        return new BackupHeader(cluster, Instant.ofEpochSecond(second), prefix, "1.0.0");
     }
 
     @Test
@@ -37,8 +53,30 @@ class BackupLocationTest {
         BackupLocation older = backup(3, "a/");
         BackupLocation overtaken = backup(4, "a/");
         backup(5, "a/");
-        assertEquals(List.of(older.toString()), overtaken.deleteOlderBackups("a/", 1));
+        overtaken.deleteOlderBackups(header("ours", 4, "a/"), 1, notes::add);
+        assertEquals(List.of("Deleted " + older + "."), notes);
         assertEquals(5, folder().folder().list().size());
+    }
+
+    @Test
+    void neitherDeletesNorCountsBackupsThatMayBeOfAnotherCluster() throws IOException {
+        BackupLocation foreign = backup(header("lost", 1, ""));
+        BackupLocation oldest = backup(2, "");
+        BackupLocation second = backup(3, "");
+        BackupLocation unreadable = backup(4, "");
+        Files.write(Path.of(unreadable.toString()), new byte[0]);
+        BackupLocation newest = backup(5, "");
+        newest.deleteOlderBackups(header("ours", 5, ""), 2, notes::add);
+        assertEquals(
+                Set.of(foreign.name(), second.name(), unreadable.name(), newest.name()),
+                Set.copyOf(folder().folder().list()));
+        assertEquals(
+                List.of(
+                        "Kept " + unreadable + ", because its cluster cannot be read: the file is not a Trivet"
+                                + " backup, or its start is damaged.",
+                        "Kept " + foreign + ", because it is from another cluster.",
+                        "Deleted " + oldest + "."),
+                notes);
     }
 
     @Test
