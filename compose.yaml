@@ -249,7 +249,7 @@ services:
   grafana:
     <<: *service
     profiles: [metrics]
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:13.4.1
     environment:
       # Anonymous access is safe here: it is read-only, and the port is published only on localhost.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
