@@ -105,9 +105,21 @@ final class ContainerIT {
     @Test
     void leaveDoesNotWaitInADeletedCluster() throws Exception {
         statuses.add(409);
-        Process leave = start(Map.of("TRIVET_SEED_NODES", "deleted.invalid:5701"), "leave", "600");
-        assertEquals(0, leave.waitFor());
+        assertEquals(0, leaveWithDns("[ $2 = kubernetes.default.svc ]").waitFor());
         assertEquals(1, requests.size());
+    }
+
+    @Test
+    void leaveKeepsWaitingIfDnsFails() throws Exception {
+        statuses.addAll(List.of(409, 204));
+        assertEquals(0, leaveWithDns("exit 2").waitFor());
+        assertEquals(2, requests.size());
+    }
+
+    private Process leaveWithDns(String getent) throws IOException {
+        Map<String, String> environment = new HashMap<>(fakeProgram("getent", getent));
+        environment.put("TRIVET_SEED_NODES", "demo-nodes:5701");
+        return start(environment, "leave", "600", "0");
     }
 
     @Test
@@ -155,12 +167,31 @@ final class ContainerIT {
         assertNotEquals("0", run("alive").split(":")[0]);
     }
 
-    /** Returns an environment in which the given script replaces {@code trivet}. */
     private Map<String, String> fakeTrivet(String script) throws IOException {
-        Path program = directory.resolve("trivet");
+        return fakeProgram("trivet", script);
+    }
+
+    /** Returns an environment in which the given script replaces the program. */
+    private Map<String, String> fakeProgram(String name, String script) throws IOException {
+        Path program = directory.resolve(name);
         Files.writeString(program, "#!/usr/bin/env bash\n" + script + "\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         return Map.of("PATH", directory + ":" + System.getenv("PATH"));
+    }
+
+    @Test
+    void runWaitsForTheZoneUnlessItIsSet() throws Exception {
+        Map<String, String> environment = new HashMap<>(fakeTrivet("printf %s \"$TRIVET_ZONE\""));
+        environment.put("ZONE_FILE", Files.createFile(directory.resolve("zone")).toString());
+        environment.put("ZONE_WAIT_SECONDS", "0");
+        assertTrue(output(start(environment, "run", "worker")).startsWith("The worker starts without a zone"));
+
+        environment.remove("ZONE_WAIT_SECONDS");
+        fakeProgram("sleep", "printf b >\"$ZONE_FILE\"");
+        assertEquals("b", output(start(environment, "run", "worker")));
+
+        environment.put("TRIVET_ZONE", "rack1");
+        assertEquals("rack1", output(start(environment, "run", "worker")));
     }
 
     @Test
