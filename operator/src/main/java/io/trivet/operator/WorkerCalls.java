@@ -18,6 +18,9 @@ import java.util.function.Function;
 final class WorkerCalls {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** A cluster's owner controls its answers, and all clusters share the operator's heap. */
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
+
     private final Vertx vertx;
     private final DesiredCluster cluster;
     private final Map<String, String> login;
@@ -50,11 +53,13 @@ final class WorkerCalls {
         call(new TrivetClientOptions().addAddress(url), client -> client.admin().leave(url));
     }
 
-    private <T> T call(TrivetClientOptions options, Function<TrivetClient, Future<T>> call) {
+    <T> T call(TrivetClientOptions options, Function<TrivetClient, Future<T>> call) {
         if (!login.containsKey("token") || cluster.usesHttps() && !login.containsKey("ca.crt")) {
             throw new IllegalStateException("The Secret " + cluster.nameOf("admin") + " is missing or incomplete.");
         }
-        options.setTimeout(TIMEOUT).setToken(login.get("token").strip());
+        options.setTimeout(TIMEOUT)
+                .setMaxResponseBytes(MAX_RESPONSE_BYTES)
+                .setToken(login.get("token").strip());
         if (cluster.usesHttps()) {
             PemTrustOptions authority = new PemTrustOptions().addCertValue(Buffer.buffer(login.get("ca.crt")));
             options.setSslOptions(new ClientSSLOptions().setTrustOptions(authority));
