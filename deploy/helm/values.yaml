@@ -3,10 +3,11 @@ image: ""
 # Example: [{name: my-registry}]
 imagePullSecrets: []
 
-# The namespaces in which the operator runs clusters. It gets no permissions in others. Empty means all namespaces.
+# The namespaces in which the operator runs clusters. It gets no permissions in others. Empty means all namespaces,
+# which makes the operator nearly an administrator of Kubernetes. Set this in production.
 namespaces: []
 
-# Two replicas shorten the time without an operator when a machine fails. Only one of them is active.
+# Two replicas shorten the time without an operator when a machine or a zone fails. Only one of them is active.
 replicas: 1
 resources:
   requests: {cpu: 50m, memory: 320Mi}

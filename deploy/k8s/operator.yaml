@@ -84,7 +84,7 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 65536
-                paused: {description: "If true, the operator changes nothing, and only reports the status.", type: boolean}
+                paused: {description: "If true, the operator only reports the status, and tells new workers their zone.", type: boolean}
                 finalizeUpgradeAfter:
                   description: >-
                     The operator finalizes an upgrade once all workers have been ready for this long. You cannot go
@@ -269,10 +269,6 @@ spec:
                     sidecar:
                       description: Runs PostgreSQL in each worker's pod, on a volume of its own.
                       type: object
-                      x-kubernetes-validations:
-                        - rule: "has(self.storageClassName) == has(oldSelf.storageClassName) && (!has(self.storageClassName) || self.storageClassName == oldSelf.storageClassName)"
-                          fieldPath: .storageClassName
-                          message: cannot be changed; restore a backup into a new cluster instead
                       properties:
                         image:
                           description: PostgreSQL's official image, or one that behaves like it.
@@ -280,16 +276,13 @@ spec:
                           pattern: '^\S+$'
                           default: postgres:17.12-trixie
                         storage:
-                          description: The size of each volume. You can raise it if the storage class allows expansion.
+                          description: The size of each new volume. Smaller volumes grow, if their storage class allows expansion.
                           type: string
                           maxLength: 12
                           pattern: '^[0-9]+(\.[0-9]+)?[MGT]i?$'
                           default: 10Gi
-                          x-kubernetes-validations:
-                            - rule: "!isQuantity(self) || !quantity(self).isLessThan(quantity(oldSelf))"
-                              message: cannot shrink, because Kubernetes only enlarges volumes
                         storageClassName:
-                          description: A storage class whose disks honor fsync. The default is the default class.
+                          description: The storage class of each new volume. Its disks must honor fsync. The default is the default class.
                           type: string
                           maxLength: 253
                         settings:
@@ -472,7 +465,7 @@ spec:
                 lastBackup: {description: The end of the last successful backup., type: string, format: date-time}
                 summary: {description: "The most important of the conditions' messages.", type: string}
                 conditions:
-                  description: Ready, Progressing and Degraded. A cluster with spec.sites also has Linked.
+                  description: Ready, Progressing, Degraded and Evictable. A cluster with spec.sites also has Linked.
                   type: array
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
@@ -500,13 +493,22 @@ rules:
   - {apiGroups: [""], resources: [secrets], verbs: [get, list, create, update]}
   - {apiGroups: [""], resources: [services, configmaps], verbs: [get, create, patch]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
-  - {apiGroups: [apps], resources: [statefulsets, deployments], verbs: [get, create, patch]}
+  - {apiGroups: [apps], resources: [deployments], verbs: [get, create, patch]}
+  - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch, create, patch, delete]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, create, patch, delete]}
   - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [get, list, create, patch, delete]}
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors, prometheusrules]
     verbs: [get, create, patch, delete]
+---
+# Source: trivet-operator/templates/permissions.yaml
+# The operator reads the zone of each worker's machine. Machines belong to no namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: trivet-system-trivet-operator-zones}
+rules:
+  - {apiGroups: [""], resources: [nodes], verbs: [get]}
 ---
 # Source: trivet-operator/templates/permissions.yaml
 # People who may edit a namespace may also run Trivet in it.
@@ -533,6 +535,13 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: trivet-system-trivet-operator}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: trivet-system-trivet-operator}
+subjects: [{"kind":"ServiceAccount","name":"trivet-operator","namespace":"trivet-system"}]
+---
+# Source: trivet-operator/templates/permissions.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: trivet-system-trivet-operator-zones}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: trivet-system-trivet-operator-zones}
 subjects: [{"kind":"ServiceAccount","name":"trivet-operator","namespace":"trivet-system"}]
 ---
 # Source: trivet-operator/templates/permissions.yaml
@@ -569,6 +578,18 @@ spec:
       imagePullSecrets: []
       nodeSelector: {}
       tolerations: []
+      # Otherwise one failure could take both replicas.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector: {matchLabels: {"app.kubernetes.io/instance":"trivet","app.kubernetes.io/name":"trivet-operator"}}
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector: {matchLabels: {"app.kubernetes.io/instance":"trivet","app.kubernetes.io/name":"trivet-operator"}}
       securityContext:
         runAsNonRoot: true
         seccompProfile: {type: RuntimeDefault}

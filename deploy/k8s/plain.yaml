@@ -296,7 +296,8 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "ead550ab-8c51-319e-98b8-c622c5a4c2b2"
+        trivet.io/spec-hash: "06f3e902-3df6-3594-8d2d-b41c4e54f078"
+        trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
         app.kubernetes.io/name: "trivet"
@@ -356,6 +357,8 @@ spec:
           value: "https://$(TRIVET_NAME).demo-nodes.$(NAMESPACE).svc:8000"
         - name: "TRIVET_POSTGRES_PASSWORD_FILE"
           value: "/secrets/postgres/password"
+        - name: "ZONE_FILE"
+          value: "/machine/zone"
         - name: "TRIVET_POSTGRES_DISK"
           value: "/disk"
         - name: "TRIVET_REPLACE_AFTER"
@@ -420,6 +423,9 @@ spec:
           readOnly: true
         - mountPath: "/secrets/users"
           name: "logins"
+          readOnly: true
+        - mountPath: "/machine"
+          name: "machine-zone"
           readOnly: true
         - mountPath: "/secrets/postgres"
           name: "postgres-password"
@@ -510,6 +516,12 @@ spec:
       - name: "logins"
         secret:
           secretName: "demo-logins"
+      - downwardAPI:
+          items:
+          - fieldRef:
+              fieldPath: "metadata.annotations['trivet.io/zone']"
+            path: "zone"
+        name: "machine-zone"
       - name: "postgres-password"
         secret:
           items:
@@ -546,12 +558,12 @@ metadata:
   labels:
     app.kubernetes.io/name: "trivet"
     trivet.io/cluster: "demo"
-  name: "demo-worker"
+  name: "demo-controller"
 spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      app.kubernetes.io/component: "worker"
+      app.kubernetes.io/component: "controller"
       app.kubernetes.io/name: "trivet"
       trivet.io/cluster: "demo"
 ---
@@ -561,11 +573,12 @@ metadata:
   labels:
     app.kubernetes.io/name: "trivet"
     trivet.io/cluster: "demo"
-  name: "demo-controller"
+  name: "demo-worker"
 spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      app.kubernetes.io/component: "controller"
+      app.kubernetes.io/component: "worker"
       app.kubernetes.io/name: "trivet"
       trivet.io/cluster: "demo"
+  unhealthyPodEvictionPolicy: "IfHealthyBudget"

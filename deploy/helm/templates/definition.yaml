@@ -69,7 +69,7 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 65536
-                paused: {description: "If true, the operator changes nothing, and only reports the status.", type: boolean}
+                paused: {description: "If true, the operator only reports the status, and tells new workers their zone.", type: boolean}
                 finalizeUpgradeAfter:
                   description: >-
                     The operator finalizes an upgrade once all workers have been ready for this long. You cannot go
@@ -125,10 +125,6 @@ spec:
                     sidecar:
                       description: Runs PostgreSQL in each worker's pod, on a volume of its own.
                       type: object
-                      x-kubernetes-validations:
-                        - rule: "has(self.storageClassName) == has(oldSelf.storageClassName) && (!has(self.storageClassName) || self.storageClassName == oldSelf.storageClassName)"
-                          fieldPath: .storageClassName
-                          message: cannot be changed; restore a backup into a new cluster instead
                       properties:
                         image:
                           description: PostgreSQL's official image, or one that behaves like it.
@@ -136,16 +132,13 @@ spec:
                           pattern: '^\S+$'
                           default: postgres:17.12-trixie
                         storage:
-                          description: The size of each volume. You can raise it if the storage class allows expansion.
+                          description: The size of each new volume. Smaller volumes grow, if their storage class allows expansion.
                           type: string
                           maxLength: 12
                           pattern: '^[0-9]+(\.[0-9]+)?[MGT]i?$'
                           default: 10Gi
-                          x-kubernetes-validations:
-                            - rule: "!isQuantity(self) || !quantity(self).isLessThan(quantity(oldSelf))"
-                              message: cannot shrink, because Kubernetes only enlarges volumes
                         storageClassName:
-                          description: A storage class whose disks honor fsync. The default is the default class.
+                          description: The storage class of each new volume. Its disks must honor fsync. The default is the default class.
                           type: string
                           maxLength: 253
                         settings:
@@ -290,7 +283,7 @@ spec:
                 lastBackup: {description: The end of the last successful backup., type: string, format: date-time}
                 summary: {description: "The most important of the conditions' messages.", type: string}
                 conditions:
-                  description: Ready, Progressing and Degraded. A cluster with spec.sites also has Linked.
+                  description: Ready, Progressing, Degraded and Evictable. A cluster with spec.sites also has Linked.
                   type: array
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]

@@ -16,7 +16,8 @@ rules:
   - {apiGroups: [""], resources: [secrets], verbs: [get, list, create, update]}
   - {apiGroups: [""], resources: [services, configmaps], verbs: [get, create, patch]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
-  - {apiGroups: [apps], resources: [statefulsets, deployments], verbs: [get, create, patch]}
+  - {apiGroups: [apps], resources: [deployments], verbs: [get, create, patch]}
+  - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch, create, patch, delete]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, create, patch, delete]}
   - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [get, list, create, patch, delete]}
@@ -36,6 +37,19 @@ metadata: {name: {{ $global }}}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $global }}}
 subjects: {{ toJson $account }}
 {{- end }}
+---
+# The operator reads the zone of each worker's machine. Machines belong to no namespace.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: {{ $global }}-zones}
+rules:
+  - {apiGroups: [""], resources: [nodes], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: {{ $global }}-zones}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $global }}-zones}
+subjects: {{ toJson $account }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

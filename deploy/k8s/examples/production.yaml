@@ -1,11 +1,12 @@
-# A cluster for four machines or more. "kubectl explain trivet.spec" describes all fields.
+# A cluster for six machines in three zones. "kubectl explain trivet.spec" describes all fields.
 apiVersion: trivet.io/v1alpha1
 kind: TrivetCluster
 metadata: {name: shop}
 spec:
   image: registry.example.com/trivet:1.1.0-SNAPSHOT
   workers:
-    count: 4
+    # With two workers in each zone, all carry the same load, and a zone can rebuild a lost worker.
+    count: 6
     resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 1Gi}}
   postgres:
     sidecar:

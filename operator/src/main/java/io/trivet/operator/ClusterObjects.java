@@ -1,5 +1,8 @@
 package io.trivet.operator;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +31,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterObjects {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterObjects.class);
     private static final Duration APPLY_INTERVAL = Duration.ofSeconds(30);
+    private static final int DELETION_SECONDS = 10;
 
     private final KubernetesClient client;
     private final ClusterResource resource;
@@ -62,6 +67,28 @@ final class ClusterObjects {
                 .getItems();
     }
 
+    Optional<String> labelOfMachine(String machine, String label) {
+        return Optional.ofNullable(client.nodes().withName(machine).get())
+                .map(node -> node.getMetadata().getLabels().get(label));
+    }
+
+    Map<String, String> readState(String name) {
+        return findOwn(ConfigMap.class, name).map(ConfigMap::getData).orElse(Map.of());
+    }
+
+    /** Stores facts about the data in a ConfigMap. It has no owner, because the data outlives the resource. */
+    void writeState(String name, Map<String, String> facts) {
+        ConfigMap state = new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withLabels(resource.desired().labels())
+                .endMetadata()
+                .withData(facts)
+                .build();
+        forget(state);
+        applyWithoutOwner(state);
+    }
+
     /** Creates or updates objects that are deleted together with the resource. */
     void apply(List<? extends HasMetadata> objects) {
         for (HasMetadata object : objects) {
@@ -78,7 +105,7 @@ final class ClusterObjects {
         }
     }
 
-    void applyWithoutOwner(HasMetadata object) {
+    private void applyWithoutOwner(HasMetadata object) {
         unlessRecent(object, client.getKubernetesSerialization().asJson(object), () -> {
             findCurrent(object).ifPresent(this::requireOwn);
             client.resource(object)
@@ -165,6 +192,16 @@ final class ClusterObjects {
     void delete(HasMetadata read) {
         forget(read);
         client.resource(read).lockResourceVersion().delete();
+    }
+
+    /** Returns once the object is gone. Its pods keep running, and a new object with its selector adopts them. */
+    void deleteWithoutPods(HasMetadata object) {
+        forget(object);
+        client.resource(object)
+                .inNamespace(namespace)
+                .withPropagationPolicy(DeletionPropagation.ORPHAN)
+                .withTimeout(DELETION_SECONDS, TimeUnit.SECONDS)
+                .delete();
     }
 
     /** A lost event must not stop the work that it describes. */

@@ -8,15 +8,18 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.trivet.api.KeyPage;
 import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
+import io.trivet.operator.StatusWriter.Access;
 import io.trivet.operator.manifest.ClusterManifests;
 import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.manifest.DesiredSites;
+import io.trivet.operator.plan.EvictionPolicy;
 import io.trivet.operator.plan.ObservedCluster;
 import io.trivet.operator.plan.Step;
 import io.trivet.operator.plan.StepPlanner;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,36 +51,39 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         if (!cluster.isPaused()) {
             updateObjects(cluster, objects, problems);
         }
+        // Also during a pause, because a starting worker waits for its zone.
+        Map<String, String> zones = new HashMap<>();
+        attempt("give the workers their zones", problems, () -> new WorkerZones(cluster, objects).announce(zones));
         WorkerCalls workers = new WorkerCalls(
                 vertx, cluster, ClusterObjects.contentOf(objects.findOwn(Secret.class, cluster.nameOf("admin"))));
         ObservedCluster seen = new ClusterObserver(cluster, objects, workers).observe();
         ClusterRestore restore = new ClusterRestore(cluster, objects, problems);
-        boolean open = restore.isOpen(seen.report());
+        Access access = new ClusterIdentity(cluster, objects, problems).isReplaced(seen.report())
+                ? Access.REPLACED
+                : restore.isOpen(seen.report()) ? Access.OPEN : Access.RESTORING;
+        if (!cluster.isPaused()) {
+            updateAccess(cluster, objects, EvictionPolicy.of(seen), access, problems);
+        }
 
         Step step = StepPlanner.next(cluster, seen);
         try {
             new StepRunner(cluster, objects, workers, seen.pods()).run(step);
-            if (step.isDone() && !open) {
+            if (step.isDone() && access == Access.RESTORING) {
                 step = restore.advance(seen.report().orElseThrow(), () -> isEmpty(workers, seen));
             }
         } catch (TrivetException | KubernetesClientException | IllegalStateException refusal) {
             step = Step.waiting("Refused", step.message() + " This has not worked yet: " + describe(refusal));
         }
-        StatusWriter writer = new StatusWriter(resource);
-        Optional<ClusterSites.Linked> linked =
-                sites(cluster, workers, seen, problems).reconcile(open, writer.hadCondition(ClusterSites.Linked.TYPE));
-        if (open && !cluster.isPaused()) {
-            ClusterManifests manifests = new ClusterManifests(cluster);
-            attempt("create the clients' Service", problems, () -> objects.apply(manifests.clientService()));
-            attempt(
-                    "schedule the backups",
-                    problems,
-                    () -> objects.applyIf(cluster.has("/backup"), manifests.backup()));
+        if (step.isDone()) {
+            WorkerZones.risk(seen.report().orElseThrow().workers(), zones, cluster.replicationFactor())
+                    .ifPresent(problems::add);
         }
-
+        StatusWriter writer = new StatusWriter(resource);
+        Optional<ClusterSites.Linked> linked = sites(cluster, workers, seen, problems)
+                .reconcile(access == Access.OPEN, writer.hadCondition(ClusterSites.Linked.TYPE));
         Optional<String> lastBackup =
                 cluster.has("/backup") ? JobFacts.checkBackups(objects, problems) : Optional.empty();
-        ClusterResource.Status status = writer.status(seen, step, open, problems, lastBackup, linked);
+        ClusterResource.Status status = writer.status(seen, step, access, problems, lastBackup, linked);
         writer.reportChanges(objects);
         boolean changed = !status.equals(resource.getStatus());
         resource.setStatus(status);
@@ -102,6 +108,27 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
                 () -> objects.applyIf(cluster.spec().at("/monitoring/enabled").asBoolean(), manifests.monitoring()));
     }
 
+    private static void updateAccess(
+            DesiredCluster cluster,
+            ClusterObjects objects,
+            EvictionPolicy evictions,
+            Access access,
+            List<String> problems) {
+        ClusterManifests manifests = new ClusterManifests(cluster);
+        attempt(
+                "update the disruption budget",
+                problems,
+                () -> objects.apply(manifests.workerBudget(evictions.objection().isEmpty(), evictions.unreadyMayGo())));
+        if (access != Access.RESTORING) {
+            boolean open = access == Access.OPEN;
+            attempt("update the clients' Service", problems, () -> objects.apply(manifests.clientService(open)));
+            attempt(
+                    "schedule the backups",
+                    problems,
+                    () -> objects.applyIf(open && cluster.has("/backup"), manifests.backup()));
+        }
+    }
+
     private static ClusterSites sites(
             DesiredCluster cluster, WorkerCalls workers, ObservedCluster seen, List<String> problems) {
         DesiredSites wanted = cluster.sites();
@@ -114,12 +141,14 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
     }
 
     private static boolean isEmpty(WorkerCalls workers, ObservedCluster seen) {
-        KeyPage page = workers.any(seen.pods(), client -> client.list("", new ListOptions().setLimit(1)));
+        KeyPage page = workers.any(
+                seen.pods(),
+                client -> client.list("", new ListOptions().setLimit(1).setValues(false)));
         return page.entries().isEmpty() && page.next().isEmpty();
     }
 
     /** One wrong field must not stop the other parts, such as the renewal of the certificate. */
-    private static void attempt(String purpose, List<String> problems, Runnable part) {
+    static void attempt(String purpose, List<String> problems, Runnable part) {
         try {
             part.run();
         } catch (KubernetesClientException | IllegalArgumentException | IllegalStateException failure) {

@@ -1,7 +1,5 @@
 package io.trivet.operator;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.trivet.operator.manifest.ClusterManifests;
 import io.trivet.operator.manifest.DesiredCluster;
@@ -82,9 +80,7 @@ record ClusterRestore(DesiredCluster cluster, ClusterObjects objects, List<Strin
     }
 
     private Map<String, String> state() {
-        return objects.findOwn(ConfigMap.class, cluster.nameOf("restore"))
-                .map(ConfigMap::getData)
-                .orElse(Map.of());
+        return objects.readState(cluster.nameOf("restore"));
     }
 
     private Phase phase(ClusterReport report) {
@@ -92,12 +88,6 @@ record ClusterRestore(DesiredCluster cluster, ClusterObjects objects, List<Strin
     }
 
     private void store(ClusterReport report, Phase phase, String source) {
-        objects.applyWithoutOwner(new ConfigMapBuilder()
-                .withNewMetadata()
-                .withName(cluster.nameOf("restore"))
-                .withLabels(cluster.labels())
-                .endMetadata()
-                .withData(Map.of(report.id(), phase.name(), "from", source))
-                .build());
+        objects.writeState(cluster.nameOf("restore"), Map.of(report.id(), phase.name(), "from", source));
     }
 }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.trivet.operator.manifest.ClusterManifests;
 import io.trivet.operator.manifest.ClusterSecrets;
 import io.trivet.operator.manifest.DesiredCluster;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -58,12 +59,32 @@ record ObjectUpdater(DesiredCluster cluster, ClusterObjects objects, List<String
 
     void updateNodes() {
         List<HasMetadata> nodes = new ClusterManifests(cluster).nodes();
-        for (HasMetadata object : nodes) {
-            if (object instanceof StatefulSet set) {
-                keepSize(set);
-            }
-        }
+        StatefulSet set = nodes.stream()
+                .filter(StatefulSet.class::isInstance)
+                .map(StatefulSet.class::cast)
+                .findFirst()
+                .orElseThrow();
+        List<PersistentVolumeClaim> claims = set.getSpec().getVolumeClaimTemplates();
+        keepSize(set);
         objects.apply(nodes);
+        // This comes second, so that the StatefulSet goes only if Kubernetes accepts the rest of its successor.
+        if (!disksOf(claims).equals(disksOf(set.getSpec().getVolumeClaimTemplates()))) {
+            objects.deleteWithoutPods(set);
+            set.getSpec().setVolumeClaimTemplates(claims);
+            objects.apply(List.of(set));
+        }
+    }
+
+    /** Kubernetes adds defaults to a claim template, and rounds its size up. */
+    private static List<String> disksOf(List<PersistentVolumeClaim> templates) {
+        return templates.stream()
+                .map(claim -> claim.getSpec().getStorageClassName() + " "
+                        + sizeOf(claim).getNumericalAmount().setScale(0, RoundingMode.UP))
+                .toList();
+    }
+
+    private static Quantity sizeOf(PersistentVolumeClaim claim) {
+        return claim.getSpec().getResources().getRequests().get("storage");
     }
 
     /** Only steps change the number of pods. Kubernetes allows no change of the claim template. */
@@ -91,12 +112,7 @@ record ObjectUpdater(DesiredCluster cluster, ClusterObjects objects, List<String
                 .ifPresent(size -> objects.list(PersistentVolumeClaim.class).stream()
                         .filter(claim -> !claim.isMarkedForDeletion()
                                 && "Bound".equals(claim.getStatus().getPhase()))
-                        .filter(claim -> claim.getSpec()
-                                        .getResources()
-                                        .getRequests()
-                                        .get("storage")
-                                        .compareTo(new Quantity(size))
-                                < 0)
+                        .filter(claim -> sizeOf(claim).compareTo(new Quantity(size)) < 0)
                         .forEach(claim -> objects.patch(
                                 PersistentVolumeClaim.class,
                                 claim.getMetadata().getName(),

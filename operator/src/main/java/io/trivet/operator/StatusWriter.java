@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.trivet.operator.ClusterResource.Status;
 import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.plan.ClusterReport;
+import io.trivet.operator.plan.EvictionPolicy;
 import io.trivet.operator.plan.ObservedCluster;
 import io.trivet.operator.plan.Step;
 import io.trivet.operator.plan.WorkerPod;
@@ -37,17 +38,23 @@ final class StatusWriter {
     private final Status previous;
     private final List<Condition> changes = new ArrayList<>();
 
+    /** Whether clients and backups may use the cluster, or why not. */
+    enum Access {
+        OPEN,
+        RESTORING,
+        REPLACED
+    }
+
     StatusWriter(ClusterResource resource) {
         this.resource = resource;
         this.cluster = resource.desired();
         this.previous = Objects.requireNonNullElse(resource.getStatus(), Status.NONE);
     }
 
-    /** @param open false until a restore has ended */
     Status status(
             ObservedCluster seen,
             Step step,
-            boolean open,
+            Access access,
             List<String> otherProblems,
             Optional<String> lastBackup,
             Optional<ClusterSites.Linked> linked) {
@@ -58,7 +65,17 @@ final class StatusWriter {
         Condition degraded = problems.isEmpty()
                 ? condition("Degraded", "False", "Healthy", "The operator knows of no problem.")
                 : condition("Degraded", "True", "NeedsAttention", String.join(" ", problems));
-        List<Condition> conditions = new ArrayList<>(List.of(ready(seen, open), progressing, degraded));
+        List<Condition> conditions = new ArrayList<>(List.of(ready(seen, access), progressing, degraded));
+        if (!cluster.isPaused()) {
+            conditions.add(EvictionPolicy.of(seen)
+                    .objection()
+                    .map(reason -> condition(
+                            "Evictable",
+                            "False",
+                            "Needed",
+                            "Kubernetes may evict no ready worker, because " + reason + "."))
+                    .orElseGet(() -> condition("Evictable", "True", "Replicated", "Kubernetes may evict one worker.")));
+        }
         linked.ifPresent(sites ->
                 conditions.add(condition(ClusterSites.Linked.TYPE, sites.status(), sites.reason(), sites.message())));
         return new Status(
@@ -78,7 +95,10 @@ final class StatusWriter {
         return previous.conditions().stream().anyMatch(old -> old.getType().equals(type));
     }
 
-    private Condition ready(ObservedCluster seen, boolean open) {
+    private Condition ready(ObservedCluster seen, Access access) {
+        if (access == Access.REPLACED) {
+            return condition("Ready", "False", "DataLost", "A new cluster has replaced the one that had the keys.");
+        }
         if (seen.readyWorkers() == 0) {
             return condition("Ready", "False", "NoWorker", "No worker is ready.");
         }
@@ -88,7 +108,7 @@ final class StatusWriter {
         if (seen.report().get().unavailable() > 0) {
             return condition("Ready", "False", "NoQuorum", "Some keys cannot be read or written.");
         }
-        return open
+        return access == Access.OPEN
                 ? condition("Ready", "True", "Serving", "All keys can be read and written.")
                 : condition("Ready", "False", "Restoring", "The restore has not ended.");
     }

@@ -26,6 +26,9 @@ public final class ClusterManifests {
     /** The annotation of a pod template that changes when its pods must restart. */
     public static final String SPEC_HASH = "trivet.io/spec-hash";
 
+    /** The annotation that tells a worker the zone of its machine. */
+    public static final String ZONE = "trivet.io/zone";
+
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
@@ -53,8 +56,17 @@ public final class ClusterManifests {
         return objects("nodes", values);
     }
 
-    public List<HasMetadata> clientService() {
-        return objects("client-service", values());
+    public List<HasMetadata> workerBudget(boolean readyMayGo, boolean unreadyMayGo) {
+        return objects(
+                "worker-budget",
+                values().put("maxUnavailable", readyMayGo ? 1 : 0)
+                        .put("unhealthyPods", unreadyMayGo ? "AlwaysAllow" : "IfHealthyBudget"));
+    }
+
+    /** @param open if false, the Service selects no pod. Deleting it would lose its address and its annotations. */
+    public List<HasMetadata> clientService(boolean open) {
+        JsonNode selector = JSON.valueToTree(open ? cluster.labels() : cluster.labels("none"));
+        return objects("client-service", values().set("selector", selector));
     }
 
     public List<HasMetadata> networkPolicy() {
@@ -117,7 +129,7 @@ public final class ClusterManifests {
     }
 
     private JsonNode controllerPod() {
-        int voters = Math.min(spec.get("replicationFactor").asInt(), 5);
+        int voters = Math.min(cluster.replicationFactor(), 5);
         ObjectNode values = nodeValues("controller").put("mapVoters", firstWorkers(voters, cluster::workerName));
         List<String> files = new ArrayList<>(List.of("node-pod", "controller-pod"));
         if (cluster.has("/sites/tokenSecret")) {

@@ -25,6 +25,10 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
         return spec.at("/workers/count").asInt();
     }
 
+    public int replicationFactor() {
+        return spec.path("replicationFactor").asInt();
+    }
+
     public boolean isPaused() {
         return spec.path("paused").asBoolean();
     }

@@ -34,7 +34,8 @@ public record ClusterReport(
      *
      * @param healthy whether the worker is up, and can use its database
      */
-    public record Worker(String name, int number, boolean healthy, boolean draining, int replicas, boolean mapVoter) {
+    public record Worker(
+            String name, int number, String zone, boolean healthy, boolean draining, int replicas, boolean mapVoter) {
         boolean isEmpty() {
             return replicas == 0 && !mapVoter;
         }
@@ -51,6 +52,7 @@ public record ClusterReport(
                 .map(node -> new Worker(
                         node.getString("name"),
                         node.getInteger("number"),
+                        node.getString("zone"),
                         live.contains(node) && node.getString("database").equals("ok"),
                         node.getString("membership").equals("draining"),
                         node.getInteger("replicas"),

@@ -4,6 +4,6 @@ kind: Service
 metadata:
   name: <name>
 spec:
-  selector: <labels.nodes>
+  selector: <selector>
   ports:
     - {name: http, port: 8000, targetPort: http}

@@ -20,7 +20,7 @@ spec:
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
         - name: TRIVET_CLUSTER_HOST
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
-        # Kubernetes 1.35 and later copy the machine's zone to this label. Older versions leave it empty.
+        # Kubernetes 1.35 and later copy the machine's zone to this label. Older versions leave it empty; see ZONE_FILE.
         - name: TRIVET_ZONE
           valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
         - {name: TRIVET_CLUSTER_NAME, value: <name>}

@@ -50,14 +50,6 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: <name>-worker
-spec:
-  maxUnavailable: 1
-  selector: {matchLabels: <labels.worker>}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
   name: <name>-controller
 spec:
   maxUnavailable: 1

@@ -56,12 +56,22 @@ final class ClusterManifestsTest {
                 # The cluster of examples/minikube.yaml, without the operator. See docs/how-to/kubernetes.md.
                 # ClusterManifestsTest generates this file from the operator's code.
                 """);
-        Stream.of(manifests.clientService(), manifests.networkPolicy(), manifests.nodes())
+        Stream.of(
+                        manifests.clientService(true),
+                        manifests.networkPolicy(),
+                        manifests.nodes(),
+                        manifests.workerBudget(true, false))
                 .flatMap(List::stream)
                 .forEach(object -> {
                     if (object instanceof StatefulSet set) {
                         set.getSpec().getUpdateStrategy().setType("RollingUpdate");
                         set.getSpec().setMinReadySeconds(10);
+                        // Otherwise each worker would wait for an operator to name its zone.
+                        set.getSpec()
+                                .getTemplate()
+                                .getMetadata()
+                                .getAnnotations()
+                                .put(ClusterManifests.ZONE, "default");
                     }
                     expected.append(KUBERNETES.asYaml(object));
                 });

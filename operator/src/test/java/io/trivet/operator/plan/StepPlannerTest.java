@@ -76,18 +76,8 @@ final class StepPlannerTest {
             one disk at a time                  | 4 | 4 | p2=claim+HALTED w2=down old1=down                | WAIT
             """)
     void choosesOneSafeStep(String title, int count, int pods, String differences, String expected) {
-        Map<String, String> facts = new HashMap<>();
-        for (String difference : Objects.requireNonNullElse(differences, "").split(" ")) {
-            facts.put(difference.replaceFirst("=.*", ""), difference.replaceFirst(".*=", ""));
-        }
-        ObservedCluster seen = new ObservedCluster(
-                IntStream.range(0, pods)
-                        .mapToObj(ordinal -> pod(ordinal, facts.getOrDefault("p" + ordinal, "")))
-                        .toList(),
-                facts.containsKey("silent") ? Optional.empty() : Optional.of(report(pods, facts)),
-                "",
-                Optional.ofNullable(facts.get("controllers")),
-                facts.containsKey("fails"));
+        Map<String, String> facts = parse(differences);
+        ObservedCluster seen = observe(pods, facts);
 
         Step step = StepPlanner.next(
                 TestResources.demo("{workers: {count: %d}, finalizeUpgradeAfter: %s}"
@@ -96,6 +86,23 @@ final class StepPlannerTest {
 
         assertEquals(expected, step.action() + (expected.contains(" ") ? " " + step.target() : ""), step.message());
         assertEquals(Step.PAUSED, StepPlanner.next(TestResources.demo("{paused: true}"), seen));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            all is well                      |                              | true  | false
+            balancing costs no replica       | moving                       | true  | false
+            a worker is being refilled       | old1=down missing            | false | false
+            a lost database is a map voter   | old1=down+empty+voter        | false | false
+            the refill has ended             | old1=down+empty              | true  | false
+            a pod may return with no data    | p1=ABSENT                    | false | true
+            two workers are not ready        | p1=NOT_READY p2=NOT_READY    | false | false
+            a quorum needs the unready one   | p1=NOT_READY outage          | false | false
+            nothing is known                 | silent                       | false | false
+            """)
+    void allowsOnlyEvictionsThatCostNoQuorum(String title, String differences, boolean ready, boolean unready) {
+        EvictionPolicy policy = EvictionPolicy.of(observe(4, parse(differences)));
+        assertEquals(List.of(ready, unready), List.of(policy.objection().isEmpty(), policy.unreadyMayGo()));
     }
 
     @Test
@@ -111,6 +118,25 @@ final class StepPlannerTest {
         assertEquals(3, report.underReplicated());
         assertFalse(report.current());
         assertEquals(new ClusterReport.Releases("1,2", false), report.releases());
+    }
+
+    private static Map<String, String> parse(String differences) {
+        Map<String, String> facts = new HashMap<>();
+        for (String difference : Objects.requireNonNullElse(differences, "").split(" ")) {
+            facts.put(difference.replaceFirst("=.*", ""), difference.replaceFirst(".*=", ""));
+        }
+        return facts;
+    }
+
+    private static ObservedCluster observe(int pods, Map<String, String> facts) {
+        return new ObservedCluster(
+                IntStream.range(0, pods)
+                        .mapToObj(ordinal -> pod(ordinal, facts.getOrDefault("p" + ordinal, "")))
+                        .toList(),
+                facts.containsKey("silent") ? Optional.empty() : Optional.of(report(pods, facts)),
+                "",
+                Optional.ofNullable(facts.get("controllers")),
+                facts.containsKey("fails"));
     }
 
     private static WorkerPod pod(int ordinal, String text) {
@@ -155,6 +181,7 @@ final class StepPlannerTest {
         return new ClusterReport.Worker(
                 "demo-worker-" + ordinal,
                 number,
+                "default",
                 !facts.contains("down"),
                 facts.contains("draining"),
                 facts.contains("empty") ? 0 : 9,
