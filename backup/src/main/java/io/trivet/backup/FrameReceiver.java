@@ -71,10 +71,11 @@ final class FrameReceiver {
                 case 'F' -> throw new NotDoneException(GIVEN_UP, json(length).getString("detail"));
                 case 'E' -> {
                     JsonObject end = json(length);
-        for (Object copy : end.getJsonArray("copies", new JsonArray())) {
-            progress.note("This site has only copies of '" + copy + "', so the backup can contain half a transaction"
-                    + " there. Back up that prefix at its home.");
-        }
+                    for (Object copy : end.getJsonArray("copies", new JsonArray())) {
+                        progress.note("This site has only copies of '" + copy
+                                + "', so the backup can contain half a transaction"
+                                + " there. Back up that prefix at its home.");
+                    }
                     Instant moment = Instant.parse(end.getString("moment", ""));
                     return new BackupHeader(
                             start.getString("cluster_id"),

@@ -43,7 +43,8 @@ final class BackupCommand extends ClientCommand {
     @Option(
             names = "--keep",
             paramLabel = "N",
-            description = "Afterwards deletes all but the newest N backups of this cluster and prefix in the directory.")
+            description =
+                    "Afterwards deletes all but the newest N backups of this cluster and prefix in the directory.")
     private Integer keep;
 
     @Option(

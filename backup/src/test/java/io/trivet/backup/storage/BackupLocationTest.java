@@ -42,7 +42,7 @@ class BackupLocationTest {
     }
 
     private static BackupHeader header(String cluster, int second, String prefix) {
-        return new BackupHeader(cluster, Instant.ofEpochSecond(second), prefix, "1.0.0");
+        return new BackupHeader(cluster, Instant.ofEpochSecond(second), prefix, "1.0.0", 0);
     }
 
     @Test

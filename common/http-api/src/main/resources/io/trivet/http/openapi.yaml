@@ -1070,7 +1070,7 @@ paths:
                   threads: { type: string, description: The stack of each thread }
               example:
                 name: w1
-                version: 1.1.0
+                version: 1.1.0-SNAPSHOT
                 java: 17.0.13+11
                 settings: { NAME: w1, POSTGRES_PASSWORD: (hidden) }
                 metrics: trivet_leaderships 32.0

@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SiteOffer;
-import io.vertx.core.Future;
 import io.trivet.core.link.FeedCursor;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.PullSource;
 import io.trivet.core.sites.SharedKey;
 import io.trivet.core.sites.SiteCodec;
 import io.trivet.core.sites.SiteId;
+import io.trivet.core.sites.SiteOffer;
+import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

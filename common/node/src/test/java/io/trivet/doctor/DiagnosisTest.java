@@ -10,6 +10,7 @@ import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
+import io.trivet.fixture.FixedValues;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.NodeFacts.Link;
@@ -97,7 +98,8 @@ final class DiagnosisTest {
                 .mapToObj(p ->
                         new ClusterMap.Assignment(PartitionConfig.of(0, WorkerSet.of(p, (p + 1) % 4, (p + 2) % 4)), p))
                 .toList();
-        return ClusterMap.initial(UUID.randomUUID(), replicas, workers, partitions, PartitionConfig.of(0, mapVoters));
+        return FixedValues.withFirstClusterVersion(
+                ClusterMap.initial(UUID.randomUUID(), replicas, workers, partitions, PartitionConfig.of(0, mapVoters)));
     }
 
     private Diagnosis diagnosis() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.CodecFuzzing;
+import io.trivet.core.upgrade.Release;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -65,7 +66,7 @@ class ClusterMapCodecTest {
     @Test
     void rejectsAnUnknownFormat() {
         byte[] bytes = ClusterMapCodec.encode(SampleClusterMaps.small(4));
-        bytes[0] = 2;
+        bytes[0] = (byte) (Release.OWN.highest() + 1);
 
         assertThrows(IllegalArgumentException.class, () -> ClusterMapCodec.decode(bytes));
     }

@@ -1,6 +1,5 @@
 package io.trivet.http.endpoint;
 
-import java.util.function.Supplier;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupSettings;
@@ -19,15 +18,13 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.site.SiteAccess;
-import io.trivet.http.site.HomeAdvice;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Serves the requests of {@code trivet backup} and {@code trivet restore}. */
 public final class BackupEndpoints {
@@ -80,7 +77,8 @@ public final class BackupEndpoints {
                     "This node is already sending " + MAX_RUNNING + " backups. Retry later, or use another node.");
         }
         Supplier<Future<JsonObject>> sites = () -> SiteAccess.describeBackup(backend, prefix);
-        return Future.succeededFuture(ApiResponse.stream(STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, state.free::release)));
+        return Future.succeededFuture(ApiResponse.stream(
+                STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, state.free::release)));
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */

@@ -1,13 +1,12 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.core.link.LinkException;
-import java.util.function.Supplier;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.link.LinkException;
 import io.trivet.core.sites.Version;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +46,12 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
     private boolean closed;
 
     /** @param sites is asked last, so that an unavailable partition delays the stream and not its start */
-    BackupStream(JsonObject header, Function<BackupSink, BackupDriver> driver, Supplier<Future<JsonObject>> sites, Scheduler scheduler, Runnable onClosed) {
+    BackupStream(
+            JsonObject header,
+            Function<BackupSink, BackupDriver> driver,
+            Supplier<Future<JsonObject>> sites,
+            Scheduler scheduler,
+            Runnable onClosed) {
         this.sites = sites;
         this.header = header;
         this.driver = driver.apply(this);
@@ -59,7 +64,8 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
         response = Optional.of(httpResponse);
         write('H', header);
         reportProgress();
-        driver.run().onComplete(result -> sites.get().onComplete(facts -> succeed(result, facts), this::fail), this::fail);
+        driver.run()
+                .onComplete(result -> sites.get().onComplete(facts -> succeed(result, facts), this::fail), this::fail);
     }
 
     private void reportProgress() {
@@ -72,7 +78,12 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
     private void succeed(BackupDriver.Result result, JsonObject facts) {
         String moment = Instant.ofEpochMilli(result.momentMillis()).toString();
         LOG.info("Sent a backup of the moment {}. Holds on writes: {}", moment, result.holds());
-        end('E', new JsonObject().put("moment", moment).put("holds", result.holds()).mergeIn(facts));
+        end(
+                'E',
+                new JsonObject()
+                        .put("moment", moment)
+                        .put("holds", result.holds())
+                        .mergeIn(facts));
     }
 
     private void fail(Throwable cause) {

@@ -1,6 +1,5 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.http.service.OutcomeMapper;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.http.server.ApiResponse;
@@ -8,6 +7,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.OutcomeMapper;
 import io.trivet.http.service.ReadResponse;
 import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.WriteReceipt;

@@ -1,20 +1,20 @@
 package io.trivet.http.site;
 
 import io.trivet.core.backup.BackupSettings;
-import io.trivet.core.sites.SiteOffer;
 import io.trivet.core.data.Bytes;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
 import io.trivet.core.link.LinkException;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
+import io.trivet.core.sites.SiteOffer;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
 
 /** Gives endpoints the site's records, and turns their failures into problems. */
 public final class SiteAccess {
@@ -37,7 +37,9 @@ public final class SiteAccess {
                 .compose(offer -> records.restoredVersion()
                         .map(restored -> JsonObject.of(
                                 "plan_version",
-                                Math.max(offer.value().plan().version(), restored.value().orElse(0)),
+                                Math.max(
+                                        offer.value().plan().version(),
+                                        restored.value().orElse(0)),
                                 "copies",
                                 new JsonArray(copiesIn(offer.value(), keys)))));
     }
@@ -47,7 +49,8 @@ public final class SiteAccess {
         String self = offer.proposal().self();
         return offer.plan().prefixes().stream()
                 .filter(prefix -> prefix.start().startsWith(keys) || keys.startsWith(prefix.start()))
-                .filter(prefix -> prefix.home().filter(home -> !home.name().equals(self)).isPresent())
+                .filter(prefix ->
+                        prefix.home().filter(home -> !home.name().equals(self)).isPresent())
                 .map(prefix -> prefix.start().text())
                 .toList();
     }
