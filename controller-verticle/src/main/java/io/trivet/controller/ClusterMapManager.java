@@ -1,7 +1,7 @@
 package io.trivet.controller;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.consensus.leader.BallotGenerator;
+import io.trivet.core.consensus.election.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -100,7 +100,7 @@ final class ClusterMapManager {
 
     /** Whether the map voters have accepted this controller as their leader. */
     boolean isLeading() {
-        return leadership.filter(current -> current.leader().isLeading()).isPresent();
+        return leadership.filter(current -> current.leadership().isLeading()).isPresent();
     }
 
     private void tick() {
@@ -108,7 +108,7 @@ final class ClusterMapManager {
             return;
         }
         scheduler.schedule(candidacy.jittered(TICK_MILLIS), this::tick);
-        leadership = leadership.filter(current -> !current.leader().hasEnded());
+        leadership = leadership.filter(current -> !current.leadership().hasEnded());
         if (!candidacy.isActive(discovery, session.get())) {
             leadership.ifPresent(current -> current.resign("another controller is active"));
         } else if (leadership.isEmpty()) {

@@ -86,7 +86,9 @@ final class LaneKeyListing {
 
     /** Confirms that no other leader can have written to these partitions during the query. */
     private static Future<Void> confirmLeaderships(Collection<Leader> leaders, List<Ballot> ballotsBefore) {
-        return Future.all(leaders.stream().map(Leader::confirmLeadership).toList())
+        return Future.all(leaders.stream()
+                        .map(each -> each.confirmation().request())
+                        .toList())
                 .compose(confirmed -> leaders.stream().allMatch(LaneKeyListing::isVerified)
                                 && ballots(leaders).equals(ballotsBefore)
                         ? Future.succeededFuture()
@@ -94,7 +96,7 @@ final class LaneKeyListing {
     }
 
     private static List<Ballot> ballots(Collection<Leader> leaders) {
-        return leaders.stream().map(Leader::ballot).toList();
+        return leaders.stream().map(each -> each.leadership().ballot()).toList();
     }
 
     private static Bytes lastKey(ListPage stored) {
@@ -108,7 +110,7 @@ final class LaneKeyListing {
     }
 
     private static boolean isVerified(Leader leader) {
-        return leader.isLeading() && leader.isVerified();
+        return leader.leadership().isLeading() && leader.leadership().isVerified();
     }
 
     private static NavigableSet<Bytes> dirtyKeys(Collection<Leader> leaders, Bytes prefix, Bytes after) {

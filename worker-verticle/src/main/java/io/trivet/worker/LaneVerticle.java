@@ -110,7 +110,9 @@ final class LaneVerticle extends VerticleBase {
                 lane.problem(),
                 leaderships,
                 environment.events().syncedEpochs(),
-                (int) leaders.stream().filter(Leader::isVerified).count(),
+                (int) leaders.stream()
+                        .filter(each -> each.leadership().isVerified())
+                        .count(),
                 leaders.stream().mapToInt(Leader::missedKeyCount).sum(),
                 lane.store().map(store -> store.stats()),
                 handler.drainSeenLineages());

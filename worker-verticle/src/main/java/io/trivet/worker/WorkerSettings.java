@@ -85,7 +85,7 @@ record WorkerSettings(
     private static final Setting<Integer> PARTITION_CACHE_KEYS = Setting.of(
             "PARTITION_CACHE_KEYS",
             SettingType.integer(100, 10_000_000),
-            "500",
+            String.valueOf(ConsensusSettings.Cache.DEFAULT.keys()),
             "The number of recently used keys that a leader caches for each partition.");
     private static final Setting<Long> PARTITION_CACHE_SIZE = Setting.of(
             "PARTITION_CACHE_SIZE",
@@ -167,7 +167,6 @@ record WorkerSettings(
         long heap = Runtime.getRuntime().maxMemory();
         ConsensusSettings.Times times = ConsensusSettings.Times.DEFAULT;
         ConsensusSettings.Retention retention = ConsensusSettings.Retention.DEFAULT;
-        ConsensusSettings.Limits limits = ConsensusSettings.Limits.DEFAULT;
         return new ConsensusSettings(
                 new ConsensusSettings.Times(
                         times.resendMillis(),
@@ -181,16 +180,12 @@ record WorkerSettings(
                                 retention.retryHorizonMillis(),
                                 retention.maxIdAheadMillis(),
                                 configuration.get(PURGE_AFTER).toMillis())),
-                new ConsensusSettings.Limits(
-                        limits.recentIds(),
+                ConsensusSettings.Limits.withCache(new ConsensusSettings.Cache(
                         configuration.get(PARTITION_CACHE_KEYS),
                         configuration.get(PARTITION_CACHE_SIZE),
                         heap / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
                         Math.min(configuration.get(WORKER_CACHE_SIZE), heap / WORKER_CACHE_HEAP_DIVISOR)
-                                / configuration.get(STORAGE_THREADS),
-                        limits.pendingOperations(),
-                        limits.missedKeys(),
-                        limits.pageSize()));
+                                / configuration.get(STORAGE_THREADS))));
     }
 
     /** Whether this worker may lose its data, and contacts no other node. Such a worker does not wait for others. */

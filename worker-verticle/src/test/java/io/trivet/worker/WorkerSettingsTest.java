@@ -40,8 +40,8 @@ final class WorkerSettingsTest {
         WorkerSettings settings = read(json());
         assertEquals(1, settings.lanes());
         assertEquals(300, settings.tuning().stallMillis());
-        assertEquals(500, settings.tuning().consensus().limits().cachedKeys());
-        assertEquals(64 << 20, settings.tuning().consensus().limits().packedBytes());
+        assertEquals(500, settings.tuning().consensus().limits().cache().keys());
+        assertEquals(64 << 20, settings.tuning().consensus().limits().cache().packedBytes());
         assertEquals(600_000, settings.tuning().consensus().times().retention().purgeGraceMillis());
         assertEquals(
                 new StoreSettings.Database("public", false, false),

@@ -1,7 +1,7 @@
 package io.trivet.http;
 
-import io.trivet.core.consensus.leader.IntentApplier;
-import io.trivet.core.consensus.leader.WriteBatchApplier;
+import io.trivet.core.consensus.apply.IntentApplier;
+import io.trivet.core.consensus.apply.WriteBatchApplier;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;

@@ -45,6 +45,20 @@ final class ArchitectureTest {
         assertTrue(upwardDependencies(order).contains("Acceptor.java uses core.data"));
     }
 
+    /** Java cannot limit a public class to some packages. Code elsewhere could bypass the rules of a key's queue. */
+    @Test
+    void onlyTheLeaderUsesItsInnerPackages() throws IOException {
+        Set<String> inner = Set.of("core.consensus.key", "core.consensus.maintenance", "core.consensus.apply");
+        List<Path> users = new ArrayList<>();
+        for (Path file : productFiles()) {
+            if (!packageOf(file).startsWith("core.consensus.")
+                    && !Collections.disjoint(inner, findAll(file, USED_PACKAGE))) {
+                users.add(file.getFileName());
+            }
+        }
+        assertEquals(List.of(), users);
+    }
+
     @Test
     void theDocumentDescribesEveryFolder() throws IOException {
         Set<String> folders = new TreeSet<>();

@@ -1,11 +1,12 @@
 package io.trivet.core.backup;
 
-import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupResponse.Status;
-import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.consensus.leader.WriteObservers;
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.ReadConfirmation;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.ListedKey;
@@ -29,9 +30,11 @@ import java.util.Set;
 final class BackupSession implements WriteObservers.Observer {
     private static final int MAX_PAGE_KEYS = 2_000;
 
-    private final Leader leader;
+    private final KeyCache cache;
+    private final WriteObservers observers;
+    private final ReadConfirmation confirmation;
+    private final ReplicaEnvironment env;
     private final ReplicaStorage storage;
-    private final Scheduler scheduler;
     private final BackupRequest start;
     private final Bytes prefix;
     private final NotedKeys noted;
@@ -44,15 +47,19 @@ final class BackupSession implements WriteObservers.Observer {
     private record Hold(Promise<Void> idle, Promise<Void> released) {}
 
     BackupSession(
-            Leader leader,
+            KeyCache cache,
+            WriteObservers observers,
+            ReadConfirmation confirmation,
+            ReplicaEnvironment env,
             ReplicaStorage storage,
-            Scheduler scheduler,
             BackupRequest start,
             NotedKeys noted,
             Runnable onNoted) {
-        this.leader = leader;
+        this.cache = cache;
+        this.observers = observers;
+        this.confirmation = confirmation;
+        this.env = env;
         this.storage = storage;
-        this.scheduler = scheduler;
         this.start = start;
         this.prefix = ((Step.Start) start.step()).prefix();
         this.noted = noted;
@@ -61,20 +68,20 @@ final class BackupSession implements WriteObservers.Observer {
     }
 
     void open() {
-        leader.observers().add(this);
+        observers.add(this);
         // The database may lack the chosen rows of these keys (B3).
-        leader.cache().dirtyKeys().forEach(this::noteDirty);
+        cache.dirtyKeys().forEach(this::noteDirty);
     }
 
     void close() {
-        leader.observers().remove(this);
+        observers.remove(this);
         noted.clear();
         release();
     }
 
     /** False once a change may have gone unnoted. */
     boolean isOpen() {
-        return leader.observers().contains(this);
+        return observers.contains(this);
     }
 
     int notedKeys() {
@@ -111,7 +118,7 @@ final class BackupSession implements WriteObservers.Observer {
     private Future<BackupResponse> check() {
         boolean changed = !noted.isEmpty();
         release();
-        Future<Void> confirmed = changed ? Future.succeededFuture() : leader.confirmLeadership();
+        Future<Void> confirmed = changed ? Future.succeededFuture() : confirmation.request();
         return confirmed.map(done -> BackupResponse.of(isOpen() ? status(changed) : Status.START_AGAIN));
     }
 
@@ -121,9 +128,9 @@ final class BackupSession implements WriteObservers.Observer {
         Map<Bytes, Optional<Row>> chosen = new LinkedHashMap<>();
         List<Bytes> uncached = new ArrayList<>();
         for (Bytes key : keys) {
-            if (leader.cache().isKnown(key)) {
-                chosen.put(key, leader.cache().knownRow(key));
-            } else if (leader.cache().isLoading(key)) {
+            if (cache.isKnown(key)) {
+                chosen.put(key, cache.knownRow(key));
+            } else if (cache.isLoading(key)) {
                 noteDirty(key);
             } else {
                 uncached.add(key);
@@ -166,8 +173,8 @@ final class BackupSession implements WriteObservers.Observer {
         release();
         Hold begun = new Hold(Promise.promise(), Promise.promise());
         hold = Optional.of(begun);
-        scheduler.schedule(
-                BackupSettings.limitedHoldMillis(millis, leader.env().client().roundTrips()), () -> {
+        env.scheduler()
+                .schedule(BackupSettings.limitedHoldMillis(millis, env.client().roundTrips()), () -> {
                     if (hold.filter(current -> current == begun).isPresent()) {
                         release();
                     }
@@ -211,7 +218,7 @@ final class BackupSession implements WriteObservers.Observer {
     /** A value that is still loading may be large, so it gets a response of its own. */
     private void noteDirty(Bytes key) {
         if (covers(key) || knownRow(key).filter(row -> matters(key, row)).isPresent()) {
-            note(key, leader.cache().isKnown(key) ? 0 : BackupSettings.PAGE_BYTES);
+            note(key, cache.isKnown(key) ? 0 : BackupSettings.PAGE_BYTES);
         }
     }
 
@@ -229,7 +236,7 @@ final class BackupSession implements WriteObservers.Observer {
     }
 
     private Optional<Row> knownRow(Bytes key) {
-        return leader.cache().isKnown(key) ? leader.cache().knownRow(key) : Optional.empty();
+        return cache.isKnown(key) ? cache.knownRow(key) : Optional.empty();
     }
 
     /** An anchor outside the prefix matters if its commit applies an intent inside the prefix (B5). */

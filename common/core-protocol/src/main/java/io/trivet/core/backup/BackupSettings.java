@@ -18,7 +18,15 @@ public record BackupSettings(
         int holdMillis,
         long pauseMillis,
         long patienceMillis) {
-    public static final BackupSettings DEFAULTS = new BackupSettings(1_000, 2_000, 1_000, 100, 300, 60_000);
+    private static final int PAGE_KEYS = 1_000;
+    private static final long REQUEST_TIMEOUT_MILLIS = 2_000;
+    private static final long ROUND_MILLIS = 1_000;
+    private static final int HOLD_MILLIS = 100;
+    private static final long PAUSE_MILLIS = 300;
+    private static final long PATIENCE_MILLIS = 60_000;
+
+    public static final BackupSettings DEFAULTS = new BackupSettings(
+            PAGE_KEYS, REQUEST_TIMEOUT_MILLIS, ROUND_MILLIS, HOLD_MILLIS, PAUSE_MILLIS, PATIENCE_MILLIS);
 
     /** The size of a response. A single value may exceed it. */
     static final int PAGE_BYTES = 512 << 10;

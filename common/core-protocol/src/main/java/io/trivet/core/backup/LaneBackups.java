@@ -54,7 +54,8 @@ public final class LaneBackups {
 
     private Future<BackupResponse> handle(BackupRequest request, Leader leader) {
         if (request.step() instanceof Step.RaiseFencingFloor raise) {
-            return leader.raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(raise.floor()))
+            return leader.cache()
+                    .raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(raise.floor()))
                     .map(BackupResponse.of(Status.DONE));
         }
         Optional<Backup> backup = Optional.ofNullable(backups.get(request.backup()));
@@ -75,7 +76,7 @@ public final class LaneBackups {
 
     private Status start(BackupRequest request, Leader leader) {
         boolean known = backups.containsKey(request.backup());
-        if (!leader.isVerified() || !known && backups.size() >= MAX_BACKUPS) {
+        if (!leader.leadership().isVerified() || !known && backups.size() >= MAX_BACKUPS) {
             return Status.NOT_NOW;
         }
         if (!known) {
@@ -85,9 +86,11 @@ public final class LaneBackups {
             endWhenSilent(request.backup(), backup);
         }
         BackupSession session = new BackupSession(
-                leader,
+                leader.cache(),
+                leader.observers(),
+                leader.confirmation(),
+                leader.leadership().env(),
                 replicas.get().orElseThrow().storage(),
-                scheduler,
                 request,
                 new NotedKeys(budget),
                 this::limitMemory);

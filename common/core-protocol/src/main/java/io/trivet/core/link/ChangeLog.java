@@ -1,6 +1,6 @@
 package io.trivet.core.link;
 
-import io.trivet.core.consensus.leader.WriteObservers;
+import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
@@ -73,7 +73,9 @@ final class ChangeLog implements WriteObservers.Observer {
         if (sharing.plan().prefixOf(key).isEmpty()) {
             return;
         }
-        bytes += sequences.remove(key) == null ? ENTRY_BYTES + key.length() : 0;
+        if (sequences.remove(key) == null) {
+            bytes += ENTRY_BYTES + key.length();
+        }
         sequences.put(key, ++newest);
         Iterator<Map.Entry<Bytes, Long>> oldest = sequences.entrySet().iterator();
         while (bytes > maxBytes) {

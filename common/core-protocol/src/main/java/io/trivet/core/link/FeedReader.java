@@ -1,7 +1,8 @@
 package io.trivet.core.link;
 
 import io.trivet.core.FutureSequence;
-import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -9,7 +10,6 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.sites.PartitionSharing;
 import io.trivet.core.sites.SharedKey;
@@ -32,7 +32,9 @@ final class FeedReader {
     private static final int MAX_READS_AT_A_TIME = 32;
 
     private final LaneReplicas replicas;
-    private final Leader leader;
+    private final Leadership leadership;
+    private final KeyCache cache;
+    private final Function<Bytes, Future<OperationOutcome>> readAfterIntent;
     private final Ballot ballot;
     private final PartitionSharing sharing;
     private final ChangeLog log;
@@ -42,10 +44,19 @@ final class FeedReader {
     private FeedCursor cursor = FeedCursor.START;
     private long bytes;
 
-    FeedReader(LaneReplicas replicas, Leader leader, PartitionSharing sharing, ChangeLog log, LinkSettings settings) {
+    FeedReader(
+            LaneReplicas replicas,
+            Leadership leadership,
+            KeyCache cache,
+            Function<Bytes, Future<OperationOutcome>> readAfterIntent,
+            PartitionSharing sharing,
+            ChangeLog log,
+            LinkSettings settings) {
         this.replicas = replicas;
-        this.leader = leader;
-        this.ballot = leader.ballot();
+        this.leadership = leadership;
+        this.cache = cache;
+        this.readAfterIntent = readAfterIntent;
+        this.ballot = leadership.ballot();
         this.sharing = sharing;
         this.log = log;
         this.settings = settings;
@@ -57,7 +68,7 @@ final class FeedReader {
         if (!log.covers(cursor)) {
             cursor = log.startScan(cursor);
             // The scan sees only the database.
-            stored = leader.cache().storeAllLocally();
+            stored = cache.storeAllLocally();
         }
         List<Map.Entry<Bytes, Long>> changes = log.changesAfter(cursor.sequence());
         long end = log.newestSequence();
@@ -83,7 +94,7 @@ final class FeedReader {
             return Future.succeededFuture();
         }
         KeySelection from = new KeySelection.All(cursor.scanFrom().get());
-        return replicas.handle(new ReplicaRequest.ListKeys(partition, leader.ballot(), from, settings.scanKeys()))
+        return replicas.handle(new ReplicaRequest.ListKeys(partition, leadership.ballot(), from, settings.scanKeys()))
                 .compose(response -> {
                     LinkException.require(response instanceof ReplicaResponse.KeyPage, "the leadership has ended");
                     ReplicaResponse.KeyPage page = (ReplicaResponse.KeyPage) response;
@@ -158,14 +169,12 @@ final class FeedReader {
     }
 
     private Future<Optional<Row>> chosenRow(Bytes key) {
-        return leader.rewrite(key, row -> Optional.empty());
+        return cache.rewrite(key, row -> Optional.empty());
     }
 
     /** The transaction may already be committed, or rely on a lock. A later intent cannot matter to this round. */
     private Future<Void> awaitIntent(Bytes key) {
-        long deadline = leader.env().scheduler().nowMillis()
-                + leader.env().settings().times().quorumTimeoutMillis();
-        return leader.execute(key, new Operation.Action.Get(), deadline).map(outcome -> {
+        return readAfterIntent.apply(key).map(outcome -> {
             LinkException.require(outcome instanceof OperationOutcome.Found, "a transaction blocks a key");
             return null;
         });

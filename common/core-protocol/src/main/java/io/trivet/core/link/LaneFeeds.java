@@ -37,7 +37,11 @@ public final class LaneFeeds {
         if (request instanceof FeedRequest.Install install) {
             return update(
                             leader,
-                            known -> PartitionSharing.install(known, install.plan(), install.self(), leader.ballot()))
+                            known -> PartitionSharing.install(
+                                    known,
+                                    install.plan(),
+                                    install.self(),
+                                    leader.leadership().ballot()))
                     .compose(done -> sharing(leader, install.plan().hash()).map(done));
         }
         if (request instanceof FeedRequest.Acknowledge ack) {
@@ -56,7 +60,8 @@ public final class LaneFeeds {
 
     private static Future<FeedPage> update(
             Leader leader, Function<Optional<PartitionSharing>, PartitionSharing> change) {
-        return leader.raiseWatermark(watermark -> {
+        return leader.cache()
+                .raiseWatermark(watermark -> {
                     Optional<PartitionSharing> known = leader.sharing(watermark);
                     return change.apply(known).storeIn(watermark, known);
                 })
@@ -65,7 +70,8 @@ public final class LaneFeeds {
 
     /** Fails unless the partition follows exactly this plan (L9). */
     private static Future<PartitionSharing> sharing(Leader leader, long planHash) {
-        return leader.watermark()
+        return leader.cache()
+                .watermark()
                 .map(watermark -> leader.sharing(watermark)
                         .filter(sharing -> sharing.planHash() == planHash)
                         .orElseThrow(() -> new LinkException("the partition follows another plan")));
@@ -73,22 +79,25 @@ public final class LaneFeeds {
 
     /** A renewal ends the writes under the previous plan. An old home could otherwise write after this round (L11). */
     private Future<Void> renewIfDue(Leader leader, PartitionSharing sharing, int partition) {
-        long now = leader.env().scheduler().nowMillis();
+        long now = leader.leadership().env().scheduler().nowMillis();
         Optional<Feed> aged = Optional.ofNullable(feeds.get(partition))
                 .filter(feed -> now - feed.renewedAt >= settings.renewMillis()
                         && feed.log.newestSequence() > feed.renewedSequence);
         aged.ifPresent(feed -> feeds.put(partition, new Feed(feed.log, now, feed.log.newestSequence())));
-        boolean planIsNew = !leader.ballot().isAbove(sharing.installedUnder());
-        return planIsNew || aged.isPresent() ? leader.renewBallot() : Future.succeededFuture();
+        boolean planIsNew = !leader.leadership().ballot().isAbove(sharing.installedUnder());
+        return planIsNew || aged.isPresent() ? leader.leadership().renewBallot() : Future.succeededFuture();
     }
 
     private Future<FeedPage> read(LaneReplicas lane, Leader leader, PartitionSharing sharing, FeedRequest.Read read) {
         // The ballot of a paused leader may never win, and an unverified leader's database may lack chosen rows.
-        LinkException.require(!leader.isPaused() && leader.isVerified(), "the leader is not ready");
+        LinkException.require(
+                !leader.leadership().isPaused() && leader.leadership().isVerified(), "the leader is not ready");
         ChangeLog log = logOf(leader, sharing, read.partition());
-        FeedReader reader = new FeedReader(lane, leader, sharing, log, settings);
+        FeedReader reader =
+                new FeedReader(lane, leader.leadership(), leader.cache(), leader::read, sharing, log, settings);
         // A replaced leader would miss the newest changes (L6).
-        return leader.confirmLeadership()
+        return leader.confirmation()
+                .request()
                 .compose(confirmed -> reader.read(read))
                 .compose(page -> sharing(leader, read.planHash()).map(unchanged -> {
                     LinkException.require(leader.observers().contains(log), "another leader may have written");
@@ -105,9 +114,9 @@ public final class LaneFeeds {
         }
         present.ifPresent(leader.observers()::remove);
         long sequence = present.map(ChangeLog::newestSequence).orElse(0L) + 1;
-        ChangeLog log = new ChangeLog(sharing, leader.ballot(), sequence, settings.logBytes());
+        ChangeLog log = new ChangeLog(sharing, leader.leadership().ballot(), sequence, settings.logBytes());
         leader.observers().add(log);
-        feeds.put(partition, new Feed(log, leader.env().scheduler().nowMillis(), sequence));
+        feeds.put(partition, new Feed(log, leader.leadership().env().scheduler().nowMillis(), sequence));
         return log;
     }
 }

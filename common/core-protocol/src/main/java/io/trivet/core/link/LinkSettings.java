@@ -12,5 +12,13 @@ package io.trivet.core.link;
  */
 public record LinkSettings(
         long pauseMillis, int pageBytes, int pullBytes, int logBytes, int scanKeys, long renewMillis) {
-    public static final LinkSettings DEFAULTS = new LinkSettings(100, 64 << 10, 1 << 20, 128 << 10, 512, 600_000);
+    private static final long PAUSE_MILLIS = 100;
+    private static final int PAGE_BYTES = 64 << 10;
+    private static final int PULL_BYTES = 1 << 20;
+    private static final int LOG_BYTES = 128 << 10;
+    private static final int SCAN_KEYS = 512;
+    private static final long RENEW_MILLIS = 600_000;
+
+    public static final LinkSettings DEFAULTS =
+            new LinkSettings(PAUSE_MILLIS, PAGE_BYTES, PULL_BYTES, LOG_BYTES, SCAN_KEYS, RENEW_MILLIS);
 }

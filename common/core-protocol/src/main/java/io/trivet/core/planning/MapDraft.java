@@ -90,6 +90,8 @@ final class MapDraft {
 
     private void count(ClusterMap.Assignment assignment, int delta) {
         leaderCount[assignment.preferredLeader()] += delta;
-        movingCount += assignment.config().isJoint() && input.isAvailable(assignment.config()) ? delta : 0;
+        if (assignment.config().isJoint() && input.isAvailable(assignment.config())) {
+            movingCount += delta;
+        }
     }
 }

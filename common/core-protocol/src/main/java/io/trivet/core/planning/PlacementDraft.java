@@ -90,7 +90,9 @@ final class PlacementDraft {
     int countInZone(int partition, int zone) {
         int count = 0;
         for (int each : workersOf[partition]) {
-            count += candidates.zoneOf(each) == zone ? 1 : 0;
+            if (candidates.zoneOf(each) == zone) {
+                count++;
+            }
         }
         return count;
     }
@@ -131,7 +133,9 @@ final class PlacementDraft {
         int count = 0;
         for (int i = 0; i < workers.length; i++) {
             workers[count] = candidates.indexOf(held.get(i));
-            count += workers[count] >= 0 ? 1 : 0;
+            if (workers[count] >= 0) {
+                count++;
+            }
         }
         workers = Arrays.copyOf(workers, count);
         while (workers.length > replicationFactor) {
@@ -144,7 +148,9 @@ final class PlacementDraft {
     private int inMostCrowdedZone(int[] workers) {
         int found = workers[0];
         for (int worker : workers) {
-            found = countInSameZone(worker, workers) >= countInSameZone(found, workers) ? worker : found;
+            if (countInSameZone(worker, workers) >= countInSameZone(found, workers)) {
+                found = worker;
+            }
         }
         return found;
     }

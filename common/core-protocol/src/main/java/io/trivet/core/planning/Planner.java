@@ -44,10 +44,18 @@ public final class Planner {
         int unavailable = 0;
         for (int partition = 0; partition < map.partitions().size(); partition++) {
             PartitionConfig config = map.config(partition);
-            moving += config.isJoint() ? 1 : 0;
-            waiting += input.isWaitingToMove(partition, config) ? 1 : 0;
-            underReplicated += partitions.isUnderReplicated(partition) ? 1 : 0;
-            unavailable += partitions.isUnavailable(partition) ? 1 : 0;
+            if (config.isJoint()) {
+                moving++;
+            }
+            if (input.isWaitingToMove(partition, config)) {
+                waiting++;
+            }
+            if (partitions.isUnderReplicated(partition)) {
+                underReplicated++;
+            }
+            if (partitions.isUnavailable(partition)) {
+                unavailable++;
+            }
         }
         return new RebalanceProgress(moving, waiting, underReplicated, unavailable);
     }

@@ -51,7 +51,9 @@ final class PlannerInput {
         }
         WorkerSet workers = config.nextVoters();
         for (int joining : config.joiningReplicas().toArray()) {
-            workers = cannotJoin(joining) ? workers.without(joining) : workers;
+            if (cannotJoin(joining)) {
+                workers = workers.without(joining);
+            }
         }
         int leader = assignment.preferredLeader();
         return new PartitionPlacement(workers, workers.contains(leader) ? leader : PartitionPlacement.NO_LEADER);
@@ -194,7 +196,9 @@ final class PlannerInput {
     private static int count(WorkerSet workers, IntPredicate counted) {
         int count = 0;
         for (int i = 0; i < workers.size(); i++) {
-            count += counted.test(workers.get(i)) ? 1 : 0;
+            if (counted.test(workers.get(i))) {
+                count++;
+            }
         }
         return count;
     }

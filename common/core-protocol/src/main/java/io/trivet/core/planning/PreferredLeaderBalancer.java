@@ -137,7 +137,9 @@ final class PreferredLeaderBalancer {
             boolean better = isSameRank(worker, least)
                     ? leaderCount[worker] < leaderCount[least] || winsTie
                     : candidates.leaderRank(worker) < candidates.leaderRank(least);
-            least = better ? worker : least;
+            if (better) {
+                least = worker;
+            }
         }
         return least;
     }

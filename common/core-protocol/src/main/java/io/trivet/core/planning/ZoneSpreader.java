@@ -97,7 +97,9 @@ final class ZoneSpreader {
             long inZone = draft.countInZone(partition, candidates.zoneOf(replica));
             long free = draft.heldBefore(replica, partition) ? 0 : 1;
             long rank = inZone << 40 | free << 32 | draft.load(replica);
-            best = rank > most ? replica : best;
+            if (rank > most) {
+                best = replica;
+            }
             most = Math.max(most, rank);
         }
         return best;
@@ -109,7 +111,9 @@ final class ZoneSpreader {
         for (int zone = 0; zone < candidates.zoneCount(); zone++) {
             if (draft.countInZone(partition, zone) < inZone) {
                 for (int worker : candidates.inZone(zone)) {
-                    best = hasMoreRoom(worker, best) && !draft.holds(worker, partition) ? worker : best;
+                    if (hasMoreRoom(worker, best) && !draft.holds(worker, partition)) {
+                        best = worker;
+                    }
                 }
             }
         }

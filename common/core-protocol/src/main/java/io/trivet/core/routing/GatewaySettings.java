@@ -15,8 +15,18 @@ public record GatewaySettings(
         Pauses pauses,
         Suspicion suspicion,
         Ids ids) {
+    private static final long DEFAULT_TIMEOUT_MILLIS = 5_000;
+    private static final int MAX_IN_FLIGHT = 10_000;
+    private static final long MAP_FETCH_TIMEOUT_MILLIS = 500;
+
     public static final GatewaySettings DEFAULTS = new GatewaySettings(
-            5_000, 10_000, 500, Attempts.DEFAULTS, Pauses.DEFAULTS, Suspicion.DEFAULTS, Ids.DEFAULTS);
+            DEFAULT_TIMEOUT_MILLIS,
+            MAX_IN_FLIGHT,
+            MAP_FETCH_TIMEOUT_MILLIS,
+            Attempts.DEFAULTS,
+            Pauses.DEFAULTS,
+            Suspicion.DEFAULTS,
+            Ids.DEFAULTS);
 
     public GatewaySettings {
         Check.that(
@@ -32,7 +42,12 @@ public record GatewaySettings(
      *     next voter too early would make the two compete.
      */
     public record Attempts(long minMillis, long maxMillis, int factor, long failoverExtraMillis) {
-        public static final Attempts DEFAULTS = new Attempts(50, 200, 3, 200);
+        private static final long MIN_MILLIS = 50;
+        private static final long MAX_MILLIS = 200;
+        private static final int FACTOR = 3;
+        private static final long FAILOVER_EXTRA_MILLIS = 200;
+
+        public static final Attempts DEFAULTS = new Attempts(MIN_MILLIS, MAX_MILLIS, FACTOR, FAILOVER_EXTRA_MILLIS);
 
         public Attempts {
             Check.that(
@@ -48,7 +63,11 @@ public record GatewaySettings(
      * @param minMillis the first pause, which doubles up to {@code maxMillis}
      */
     public record Pauses(int immediateRetries, long minMillis, long maxMillis) {
-        public static final Pauses DEFAULTS = new Pauses(4, 10, 100);
+        private static final int IMMEDIATE_RETRIES = 4;
+        private static final long MIN_MILLIS = 10;
+        private static final long MAX_MILLIS = 100;
+
+        public static final Pauses DEFAULTS = new Pauses(IMMEDIATE_RETRIES, MIN_MILLIS, MAX_MILLIS);
 
         public Pauses {
             Check.that(
@@ -64,7 +83,10 @@ public record GatewaySettings(
      * @param probeIntervalMillis how often one operation is still sent to a suspect worker
      */
     public record Suspicion(int afterTimeouts, long probeIntervalMillis) {
-        public static final Suspicion DEFAULTS = new Suspicion(3, 1_000);
+        private static final int AFTER_TIMEOUTS = 3;
+        private static final long PROBE_INTERVAL_MILLIS = 1_000;
+
+        public static final Suspicion DEFAULTS = new Suspicion(AFTER_TIMEOUTS, PROBE_INTERVAL_MILLIS);
 
         public Suspicion {
             Check.that(afterTimeouts > 0 && probeIntervalMillis > 0, "the suspicion limits must be positive");
@@ -78,7 +100,10 @@ public record GatewaySettings(
      * @param maxClientLeadMillis how far a client's id may be ahead of the wall clock, or of its key's newest id
      */
     public record Ids(long retryHorizonMillis, long maxClientLeadMillis) {
-        public static final Ids DEFAULTS = new Ids(60_000, 60_000);
+        private static final long RETRY_HORIZON_MILLIS = 60_000;
+        private static final long MAX_CLIENT_LEAD_MILLIS = 60_000;
+
+        public static final Ids DEFAULTS = new Ids(RETRY_HORIZON_MILLIS, MAX_CLIENT_LEAD_MILLIS);
 
         public Ids {
             Check.that(

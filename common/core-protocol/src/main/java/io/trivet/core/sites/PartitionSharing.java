@@ -38,7 +38,9 @@ public record PartitionSharing(
     public PartitionSharing {
         receipts = Collections.unmodifiableSortedMap(new TreeMap<>(receipts));
         boolean heardFromAll = receipts.keySet().containsAll(plan.sitesBesides(self));
-        homeUpTo = heardFromAll ? plan.version() : homeUpTo;
+        if (heardFromAll) {
+            homeUpTo = plan.version();
+        }
     }
 
     /** Returns the state with this plan, unless the partition already has the same or a later one. */

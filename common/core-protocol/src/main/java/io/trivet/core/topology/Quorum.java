@@ -36,8 +36,12 @@ public sealed interface Quorum {
             int possible = 0;
             for (int i = 0; i < voters.size(); i++) {
                 boolean agrees = yes.contains(voters.get(i));
-                agreed += agrees ? 1 : 0;
-                possible += agrees || !no.contains(voters.get(i)) ? 1 : 0;
+                if (agrees) {
+                    agreed++;
+                }
+                if (agrees || !no.contains(voters.get(i))) {
+                    possible++;
+                }
             }
             if (agreed >= needed) {
                 return Verdict.WON;

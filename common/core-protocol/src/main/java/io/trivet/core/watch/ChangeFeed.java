@@ -170,7 +170,7 @@ public final class ChangeFeed {
     private void collect(
             ChangePoll.PartitionPosition from, Leader leader, BatchBuilder response, List<Future<Void>> scans) {
         int partition = from.partition();
-        if (leader.isPaused() && !watched.containsKey(partition)) {
+        if (leader.leadership().isPaused() && !watched.containsKey(partition)) {
             // A paused leader's ballot may never be promised, so it must not appear in a position. The gateway will
             // poll again soon.
             response.addNotLeading(from);
@@ -178,7 +178,9 @@ public final class ChangeFeed {
         }
         // A new buffer takes a new sequence number, because changes since the previous buffer were not counted.
         WatchedPartition entry = watched.computeIfAbsent(
-                partition, first -> new WatchedPartition(new ChangeBuffer(limits, leader.ballot(), ++sequence)));
+                partition,
+                first -> new WatchedPartition(
+                        new ChangeBuffer(limits, leader.leadership().ballot(), ++sequence)));
         entry.polledAt = scheduler.nowMillis();
         ChangeBuffer.Lookup lookup = entry.buffer.changesSince(from.position(), response.remainingBytes());
         if (lookup instanceof ChangeBuffer.Lookup.Available available) {
@@ -187,7 +189,7 @@ public final class ChangeFeed {
             response.addGap(from, gap);
         } else if (lookup instanceof ChangeBuffer.Lookup.NewerLeader) {
             response.addNotLeading(from);
-        } else if (!entry.scanning && leader.isVerified()) {
+        } else if (!entry.scanning && leader.leadership().isVerified()) {
             // A new leader's stored rows are known to be the chosen ones only after verification.
             scans.add(scan(partition, entry, leader, from.position().ballot()));
         }
@@ -197,11 +199,13 @@ public final class ChangeFeed {
     private Future<Void> scan(int partition, WatchedPartition entry, Leader leader, Ballot since) {
         entry.scanning = true;
         long startSequence = entry.buffer.position().sequence();
-        return new MissedChangeScan(replicas.get().orElseThrow(), partition, leader, since, limits)
+        return new MissedChangeScan(
+                        replicas.get().orElseThrow(), partition, leader.leadership(), leader.cache(), since, limits)
                 .run()
                 .onComplete(result -> {
                     entry.scanning = false;
-                    boolean stillLeading = watched.get(partition) == entry && leader.isVerified();
+                    boolean stillLeading = watched.get(partition) == entry
+                            && leader.leadership().isVerified();
                     if (result.succeeded() && stillLeading) {
                         result.result()
                                 .ifPresentOrElse(
@@ -270,6 +274,10 @@ public final class ChangeFeed {
      * @param maxValueBytes the largest value that a change includes
      */
     public record Limits(int maxKeys, int maxBytes, int maxValueBytes) {
-        public static final Limits DEFAULTS = new Limits(1_000, 256 << 10, 4 << 10);
+        private static final int MAX_KEYS = 1_000;
+        private static final int MAX_BYTES = 256 << 10;
+        private static final int MAX_VALUE_BYTES = 4 << 10;
+
+        public static final Limits DEFAULTS = new Limits(MAX_KEYS, MAX_BYTES, MAX_VALUE_BYTES);
     }
 }

@@ -1,7 +1,8 @@
 package io.trivet.core.watch;
 
 import io.trivet.core.FutureSequence;
-import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.protocol.ReplicaStorage.KeyExpiry;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Bytes;
@@ -20,7 +21,8 @@ import java.util.TreeSet;
  */
 final class ExpirySchedule {
     private final int partition;
-    private final Leader leader;
+    private final Leadership leadership;
+    private final KeyCache cache;
     private final int capacity;
     private final Map<Bytes, KeyExpiry> byKey = new HashMap<>();
     private final TreeSet<KeyExpiry> byTime = new TreeSet<>(KeyExpiry.EARLIEST_FIRST);
@@ -31,9 +33,10 @@ final class ExpirySchedule {
 
     private boolean expiring;
 
-    ExpirySchedule(int partition, Leader leader, int capacity, PrefixSet watched) {
+    ExpirySchedule(int partition, Leadership leadership, KeyCache cache, int capacity, PrefixSet watched) {
         this.partition = partition;
-        this.leader = leader;
+        this.leadership = leadership;
+        this.cache = cache;
         this.capacity = capacity;
         this.watched = watched;
         this.unloaded = watched;
@@ -88,13 +91,13 @@ final class ExpirySchedule {
             completeUntil = KeyState.NEVER;
             unloaded = watched;
         }
-        if (unloaded.isEmpty() || leader.hasEnded()) {
+        if (unloaded.isEmpty() || leadership.hasEnded()) {
             return Future.succeededFuture();
         }
         List<Bytes> prefixes = unloaded.prefixes();
         unloaded = PrefixSet.EMPTY;
         // Take these rows first. Otherwise a row that is stored during the query could be missed in both places.
-        leader.cache().forEachUnstoredRow(this::add);
+        cache.forEachUnstoredRow(this::add);
         return replicas.storage()
                 .earliestExpiries(partition, prefixes, capacity + 1)
                 .onSuccess(found -> {
@@ -123,7 +126,7 @@ final class ExpirySchedule {
     }
 
     private Future<Void> expire(Bytes key) {
-        return leader.expire(key)
+        return cache.expire(key)
                 .onSuccess(row -> row.ifPresent(chosen -> add(key, chosen)))
                 .mapEmpty();
     }

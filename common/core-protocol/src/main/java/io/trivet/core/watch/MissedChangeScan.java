@@ -1,7 +1,8 @@
 package io.trivet.core.watch;
 
 import io.trivet.core.FutureSequence;
-import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -32,15 +33,23 @@ final class MissedChangeScan {
 
     private final LaneReplicas replicas;
     private final int partition;
-    private final Leader leader;
+    private final Leadership leadership;
+    private final KeyCache cache;
     private final Ballot since;
     private final ChangeFeed.Limits limits;
     private final Map<Bytes, Change> found = new TreeMap<>();
 
-    MissedChangeScan(LaneReplicas replicas, int partition, Leader leader, Ballot since, ChangeFeed.Limits limits) {
+    MissedChangeScan(
+            LaneReplicas replicas,
+            int partition,
+            Leadership leadership,
+            KeyCache cache,
+            Ballot since,
+            ChangeFeed.Limits limits) {
         this.replicas = replicas;
         this.partition = partition;
-        this.leader = leader;
+        this.leadership = leadership;
+        this.cache = cache;
         this.since = since;
         this.limits = limits;
     }
@@ -48,10 +57,10 @@ final class MissedChangeScan {
     /** Returns empty if there are too many changes or a missed delete may be purged. Fails if the leadership ends. */
     Future<Optional<List<Change>>> run() {
         // List the dirty keys first. Otherwise a key stored during the scan could be missed in both places.
-        List<Bytes> dirtyKeys = leader.cache().dirtyKeys();
+        List<Bytes> dirtyKeys = cache.dirtyKeys();
         return readAll(dirtyKeys)
                 .compose(done -> FutureSequence.repeat(new KeySelection.All(Bytes.EMPTY), this::scan))
-                .compose(read -> leader.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
+                .compose(read -> cache.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
                 .map(watermark -> exceedsLimit() || mayHaveMissedPurge(PurgeWatermark.of(watermark))
                         ? Optional.empty()
                         : Optional.of(List.copyOf(found.values())));
@@ -62,7 +71,7 @@ final class MissedChangeScan {
         if (exceedsLimit()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return replicas.handle(new ReplicaRequest.ListKeys(partition, leader.ballot(), selection, PAGE_SIZE))
+        return replicas.handle(new ReplicaRequest.ListKeys(partition, leadership.ballot(), selection, PAGE_SIZE))
                 .compose(response -> response instanceof ReplicaResponse.KeyPage page
                         ? readAll(page)
                                 .map(page.hasMore() ? Optional.of(selection.after(page.last())) : Optional.empty())
@@ -88,7 +97,7 @@ final class MissedChangeScan {
         List<Future<Void>> reads = new ArrayList<>();
         for (Bytes key : keys) {
             if (!SitePlan.isInternal(key)) {
-                reads.add(leader.rewrite(key, row -> Optional.empty())
+                reads.add(cache.rewrite(key, row -> Optional.empty())
                         .onSuccess(row -> row.ifPresent(chosen -> keepIfNew(key, chosen)))
                         .mapEmpty());
             }

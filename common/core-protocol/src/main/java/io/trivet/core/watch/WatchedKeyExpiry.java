@@ -2,7 +2,6 @@ package io.trivet.core.watch;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
-import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
@@ -90,9 +89,11 @@ final class WatchedKeyExpiry {
         for (int partition : lane.leaderBallots().keySet()) {
             // A new leader's database may lack chosen rows until the leader is verified.
             lane.activeLeader(partition)
-                    .filter(Leader::isVerified)
+                    .filter(each -> each.leadership().isVerified())
                     .ifPresent(leader -> schedules.computeIfAbsent(
-                            partition, first -> new ExpirySchedule(partition, leader, capacity, watched)));
+                            partition,
+                            first -> new ExpirySchedule(
+                                    partition, leader.leadership(), leader.cache(), capacity, watched)));
         }
         List<ExpirySchedule> all = List.copyOf(schedules.values());
         if (!loading) {

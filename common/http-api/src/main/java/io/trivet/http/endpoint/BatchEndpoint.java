@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.StartLoop;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
@@ -97,13 +98,13 @@ public final class BatchEndpoint implements Endpoint {
         private final Optional<RequestAudit> batchAudit;
         private final List<ParsedOperation> items;
         private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
+        private final StartLoop loop = new StartLoop();
         private final BatchPacer pacer;
         private final BatchResults results;
         private final Set<Bytes> keysInDoubt = new HashSet<>();
         private final Promise<ApiResponse> response = Promise.promise();
         private int inFlight;
         private long bytesInFlight;
-        private boolean starting;
 
         Execution(
                 KeyValueService service,
@@ -140,17 +141,11 @@ public final class BatchEndpoint implements Endpoint {
             return response.future();
         }
 
-        /** Loops instead of recursing, because a thousand operations may fail synchronously. */
         private void startMore() {
-            if (starting) {
-                return;
-            }
-            starting = true;
-            while (!keys.isEmpty() && inFlight < pacer.parallelism() && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
-                startNext(keys.poll());
-            }
-            starting = false;
-            if (inFlight == 0 && !response.future().isComplete()) {
+            loop.runWhile(
+                    () -> !keys.isEmpty() && inFlight < pacer.parallelism() && bytesInFlight < MAX_BYTES_IN_FLIGHT,
+                    () -> startNext(keys.poll()));
+            if (inFlight == 0 && keys.isEmpty() && !response.future().isComplete()) {
                 response.complete(results.response());
             }
         }

@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.StartLoop;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,9 +19,9 @@ final class LongPollReadQueue {
 
     private final Vertx vertx;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final StartLoop loop = new StartLoop();
     private int inFlight;
     private int slow;
-    private boolean starting;
 
     LongPollReadQueue(Vertx vertx) {
         this.vertx = vertx;
@@ -44,20 +45,11 @@ final class LongPollReadQueue {
         });
     }
 
-    /** Loops instead of recursing, because thousands of reads may complete synchronously. */
     private void startNext() {
-        if (starting) {
-            return;
-        }
-        starting = true;
-        try {
-            while (inFlight < MAX_IN_FLIGHT && !waiting.isEmpty()) {
-                inFlight++;
-                waiting.poll().run();
-            }
-        } finally {
-            starting = false;
-        }
+        loop.runWhile(() -> inFlight < MAX_IN_FLIGHT && !waiting.isEmpty(), () -> {
+            inFlight++;
+            waiting.poll().run();
+        });
     }
 
     private final class Slot {

@@ -1,6 +1,7 @@
 package io.trivet.http.server;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.StartLoop;
 import io.trivet.core.data.KeyState;
 import io.trivet.http.server.Route.Endpoint;
 import io.vertx.core.Future;
@@ -46,6 +47,7 @@ public final class RequestQueue {
     private final ToLongFunction<ApiRequest> timeoutMillis;
     private final Supplier<ProblemException> overloaded;
     private final Set<Waiting> waiting = new LinkedHashSet<>();
+    private final StartLoop loop = new StartLoop();
     private Period current = new Period();
     private Period previous = new Period();
     private long periodStart;
@@ -53,7 +55,6 @@ public final class RequestQueue {
     private long waitingBytes;
     private int running;
     private int renewals;
-    private boolean starting;
     private boolean wakeScheduled;
 
     /** The most requests that may run, the most that may wait, and the memory of those that wait. */
@@ -165,21 +166,12 @@ public final class RequestQueue {
         });
     }
 
-    /** Loops instead of recursing, because thousands of requests may fail synchronously. */
     private void startWaiting() {
-        if (starting) {
-            return;
-        }
-        starting = true;
-        try {
-            while (!waiting.isEmpty() && hasFreeSlot()) {
-                Waiting next = waiting.iterator().next();
-                boolean inTime = scheduler.nowMillis() - next.since <= maxWaitMillis(next.timeoutMillis);
-                dequeue(next, inTime && next.isWanted.getAsBoolean());
-            }
-        } finally {
-            starting = false;
-        }
+        loop.runWhile(() -> !waiting.isEmpty() && hasFreeSlot(), () -> {
+            Waiting next = waiting.iterator().next();
+            boolean inTime = scheduler.nowMillis() - next.since <= maxWaitMillis(next.timeoutMillis);
+            dequeue(next, inTime && next.isWanted.getAsBoolean());
+        });
     }
 
     private void dequeue(Waiting entry, boolean mayStart) {

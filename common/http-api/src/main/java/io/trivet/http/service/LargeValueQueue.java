@@ -2,6 +2,7 @@ package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.core.StartLoop;
 import io.trivet.http.server.DeadlineMargin;
 import io.trivet.http.server.ProblemException;
 import io.vertx.core.Future;
@@ -29,8 +30,8 @@ final class LargeValueQueue {
     private final long windowBytes;
     private final Supplier<ProblemException> overloaded;
     private final ArrayDeque<Transfer> waiting = new ArrayDeque<>();
+    private final StartLoop loop = new StartLoop();
     private long bytesInFlight;
-    private boolean starting;
 
     private long queuedBytes;
 
@@ -114,21 +115,14 @@ final class LargeValueQueue {
         transfer.turn.fail(overloaded.get());
     }
 
-    /** Loops instead of recursing, because thousands of transfers may complete synchronously. */
     private void startNext() {
-        if (starting) {
-            return;
-        }
-        starting = true;
-        try {
-            while (bytesInFlight < windowBytes() && !waiting.isEmpty()) {
-                waiting.poll().turn.complete();
-            }
-            while (!waiting.isEmpty() && shouldRefuse(waiting.peekLast())) {
-                refuse(waiting.peekLast());
-            }
-        } finally {
-            starting = false;
-        }
+        loop.runWhile(
+                () -> !waiting.isEmpty() && (bytesInFlight < windowBytes() || shouldRefuse(waiting.peekLast())), () -> {
+                    if (bytesInFlight < windowBytes()) {
+                        waiting.poll().turn.complete();
+                    } else {
+                        refuse(waiting.peekLast());
+                    }
+                });
     }
 }

@@ -102,7 +102,11 @@ public record RunProfile(
         return new ConsensusSettings(
                 times,
                 new ConsensusSettings.Limits(
-                        ids, cachedKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed, 1_000, random.between(1, 4), page));
+                        ids,
+                        new ConsensusSettings.Cache(cachedKeys, Long.MAX_VALUE, Integer.MAX_VALUE, packed),
+                        1_000,
+                        random.between(1, 4),
+                        page));
     }
 
     /** Runs that purge tombstones need their sweeps, and a sweep would hide a late expiry. */
@@ -122,8 +126,8 @@ public record RunProfile(
                 50,
                 settings.times().maintenance(),
                 new ConsensusSettings.Retention(60_000, 3_600_000, 100_000));
-        ConsensusSettings.Limits limits =
-                new ConsensusSettings.Limits(64, 6, Long.MAX_VALUE, Integer.MAX_VALUE, 500, 1_000, 4, 6);
+        ConsensusSettings.Limits limits = new ConsensusSettings.Limits(
+                64, new ConsensusSettings.Cache(6, Long.MAX_VALUE, Integer.MAX_VALUE, 500), 1_000, 4, 6);
         return new RunProfile(
                 kind, shape, perfect, new Faults(0, 0, 0, false), load, new ConsensusSettings(times, limits));
     }

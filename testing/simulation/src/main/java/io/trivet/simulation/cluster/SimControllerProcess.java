@@ -1,6 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.consensus.leader.BallotGenerator;
+import io.trivet.core.consensus.election.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -90,13 +90,13 @@ final class SimControllerProcess {
 
     private void tick() {
         time.schedule(40 + cluster.random().below(80), this::tick);
-        replicatedMap = replicatedMap.filter(present -> !present.leader().hasEnded());
+        replicatedMap = replicatedMap.filter(present -> !present.leadership().hasEnded());
         if (replicatedMap.isEmpty()) {
             boolean noActiveController = time.nowMillis() - publishedAt > 300;
             if (noActiveController || cluster.random().oneIn(20)) {
                 tryToBecomeActive();
             }
-        } else if (replicatedMap.get().leader().isLeading() && map.isPresent()) {
+        } else if (replicatedMap.get().leadership().isLeading() && map.isPresent()) {
             maintainMap();
         }
     }
@@ -198,7 +198,7 @@ final class SimControllerProcess {
     /** Runs the operator's command, if this controller is active. A refusal changes nothing. */
     void finalizeUpgrade() {
         replicatedMap
-                .filter(active -> active.leader().isLeading())
+                .filter(active -> active.leadership().isLeading())
                 .ifPresent(active -> active.update(known -> known.flatMap(this::finalized))
                         .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen)));
     }

@@ -19,7 +19,7 @@ final class BackupMutants {
             Mutant.of(
                     "B1: a backup survives a cache invalidation",
                     RARE,
-                    in("Leader").replace("verified = false; observers.clear();", "verified = false;")),
+                    in("Leader").replace("observers().clear(); confirmation.failAll();", "confirmation.failAll();")),
             Mutant.of(
                     "B2: a key is noted only when its row is chosen",
                     RARE,
@@ -29,10 +29,10 @@ final class BackupMutants {
                     in("BackupSession").remove("note(key, chosen.state().variableBytes());")),
             Mutant.of(
                     "B3: the start does not note dirty keys",
-                    in("BackupSession").remove("leader.cache().dirtyKeys().forEach(this::noteDirty);")),
+                    in("BackupSession").remove("cache.dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
                     "B3: a leader starts before it is verified",
-                    in("LaneBackups").remove("!leader.isVerified() ||")),
+                    in("LaneBackups").remove("!leader.leadership().isVerified() ||")),
             Mutant.of(
                     "B4: the keys of a lost response are forgotten",
                     in("NotedKeys").replace("number < takenBy", "false")),
@@ -46,7 +46,7 @@ final class BackupMutants {
                             .replace("Math.max(state.fencingNumber(), fencingFloor)", "state.fencingNumber()")),
             Mutant.of(
                     "the fencing floor is raised during a ballot renewal",
-                    in("Leader").remove("&& quiescence.hasRunningTasks()")),
+                    in("Leadership").remove("&& runningWork.hasTasks()")),
             Mutant.of(
                     "a purge forgets the fencing floor",
                     in("PurgeWatermark").replace("highestStamp), fencingFloor,", "highestStamp), 0,")));

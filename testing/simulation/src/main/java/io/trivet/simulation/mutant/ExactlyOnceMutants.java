@@ -22,29 +22,31 @@ final class ExactlyOnceMutants {
                     "F5: a decline is returned before its batch is chosen",
                     4_000,
                     in("KeyBatch")
-                            .insertAfter("class KeyBatch {", "Leader leader;")
-                            .insertAfter("this.intake = leader.intake();", "this.leader = leader;")
-                            .insertAfter("respondIfRejected(caller);", """
-                            if (writes.hasChanges() && !caller.request().mayBeDuplicate()
-                                    && caller.outcome() instanceof OperationOutcome.Done d && d.reply().isDecline()) {
-                                leader.confirmLeadership().onSuccess(confirmed -> intake.respond(caller, d));
+                            .insertAfter("class KeyBatch {", "KeyContext context;")
+                            .insertAfter("this.answered = context.answered();", "this.context = context;")
+                            .insertAfter("respondIfRejected(pending);", """
+                            if (writes.hasChanges() && !pending.request().mayBeDuplicate()
+                                    && pending.outcome() instanceof OperationOutcome.Done d && d.reply().isDecline()) {
+                                context.confirmation().request().onSuccess(confirmed -> pending.respond(d));
                             }""")),
             Mutant.of(
                     "R7: a recorded decline raises the version",
                     in("WriteBatchApplier")
                             .insertBefore(
-                                    "state = state.isPresent() ?",
+                                    "if (!state.isPresent()) { state = state.withWrittenAt(",
                                     "state = new KeyState(state.content(), state.etag(), state.version() + 1,"
                                             + " state.expiresAt(), state.writtenAt(),"
                                             + " state.clock(), state.recent());")),
             Mutant.of(
                     "F14: the stamp is used as the ETag",
                     in("ChosenRow")
-                            .replace("Row::state", "ChosenRow::withStampAsEtag")
+                            .replace(
+                                    "Row::state", "io.trivet.core.consensus.protocol.OperationOutcome::withStampAsEtag")
+                            .andIn("OperationOutcome")
                             .replace(
                                     "state.withoutRecentOperations()",
                                     "withStampAsEtag(new Row(stamp, state)).withoutRecentOperations()")
-                            .insertAfter("class ChosenRow {", """
+                            .insertAfter("StepOutcome {", """
                                     static KeyState withStampAsEtag(Row r) {
                                         KeyState s = r.state();
                                         return new KeyState(s.content(), r.stamp(), s.version(), s.expiresAt(),

@@ -21,15 +21,15 @@ final class LeaderMutants {
                             var done = io.vertx.core.Promise.<Void>promise();
                             queue.propose(row.withBallot(proposer.ballot()), "restamp")
                                     .onSuccess(done::tryComplete).onFailure(done::tryFail);
-                            leader.env().scheduler().schedule(12, () -> {
+                            leadership.env().scheduler().schedule(12, () -> {
                                 if (!done.future().isComplete()) {
-                                    new KeyLearner(leader, key).learn(queue).onComplete(r -> done.tryComplete());
+                                    new KeyLearner(leadership, memory, key).learn(queue).onComplete(r -> done.tryComplete());
                                 }
                             });
                             return done.future();""")),
             Mutant.of(
                     "S4: lagging replicas are not repaired",
-                    in("KeyRepair").replace("isChosenRow(queue, stored)", "true")),
+                    in("KeyRepair").replace("queue.chosenRow().isSameAs(stored)", "true")),
             Mutant.of(
                     "F6: a repair runs outside the key's queue",
                     6_000,
@@ -42,12 +42,14 @@ final class LeaderMutants {
                     8_000,
                     in("KeyRepair")
                             .insertBefore("return queue.enqueue(", """
-                            if (true) return read(key).onSuccess(stored -> leader.env().scheduler().schedule(150, () ->
+                            if (true) return read(key).onSuccess(stored -> leadership.env().scheduler().schedule(150, () ->
                                     queue.enqueue(() -> queue.ensureKnown().compose(v -> reconcile(queue, stored)))))
                                     .mapEmpty();""")
                             .replace(
                                     ": queue.overwriteOrphan()",
-                                    ": queue.propose(stored.get().withBallot(leader.ballot()), \"orphan\")")),
+                                    ": queue.propose(stored.get().withBallot(leadership.ballot()), \"orphan\")")
+                            .andIn("KeyQueue")
+                            .insertBefore("Future<Void> propose(", "public")),
             Mutant.of(
                     "F7: a key is evicted while a write is pending",
                     in("KeyCache").replace("!watermark && queue.isIdle()", "!watermark")),
@@ -58,18 +60,18 @@ final class LeaderMutants {
             Mutant.of(
                     "a read is not confirmed",
                     in("ReadConfirmation")
-                            .insertAfter("Future<Void> request() {", "if (true) return Future.succeededFuture();")),
+                            .insertBefore("if (!requested) {", "if (true) return Future.succeededFuture();")),
             Mutant.of(
                     "a read joins a confirmation that is in flight",
                     Scenario.STALE_CONFIRMATION,
                     in("ReadConfirmation")
-                            .insertAfter(
-                                    "Future<Void> request() {",
+                            .insertBefore(
+                                    "if (!requested) {",
                                     "if (!inFlight.isEmpty()) return inFlight.iterator().next().future();")),
             Mutant.of(
                     "a read is confirmed during a ballot renewal",
                     Scenario.LATE_PROMISES,
-                    in("ReadConfirmation").remove("|| leader.isPaused()")),
+                    in("ReadConfirmation").remove("|| leadership.isPaused()")),
             Mutant.of(
                     "R15: a ballot renewal ignores leaders in between",
                     in("BallotRenewal").remove("&& own && proposer.isQuorum(uninterrupted)")),
@@ -85,9 +87,9 @@ final class LeaderMutants {
                     "S1: a sync continues under the next ballot",
                     Scenario.PAUSED_SYNC,
                     in("JoiningReplicaSync")
-                            .replace("copyPage(proposer,", "copyPage(leader.proposer(),")
+                            .replace("copyPage(proposer,", "copyPage(leadership.proposer(),")
                             .andIn("ScanThrottle")
-                            .replace("proposer.hasEnded()", "false")),
+                            .replace("hasEnded.getAsBoolean()", "false")),
             Mutant.of(
                     "F13: a purge does not raise the watermark",
                     in("TombstonePurge")
@@ -102,8 +104,8 @@ final class LeaderMutants {
                     6_000,
                     in("TombstonePurge")
                             .replace(
-                                    "answered.containsAll(leader.proposer().replicas())",
-                                    "leader.proposer().isQuorum(answered)")),
+                                    "answered.containsAll(leadership.proposer().replicas())",
+                                    "leadership.proposer().isQuorum(answered)")),
             Mutant.of(
                     "a purge runs under the tombstone's own ballot",
                     // Removes both conditions, because either of them alone prevents the violation.

@@ -9,21 +9,22 @@ import java.util.List;
 final class SettlementMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "rows are settled while their writes run", in("Settlement").remove("&& earlierWrites == 0")),
+                    "rows are settled while their writes run",
+                    in("UnsettledWrites").remove("&& earlierWrites == 0")),
             Mutant.of(
                     "rows are settled although a repair has failed",
                     in("AntiEntropy").remove("failed.isEmpty() &&")),
             Mutant.of(
                     "a new leader settles rows without a comparison",
-                    in("AntiEntropy").replace("leader.env().hasAcceptor() &&", "false &&")),
+                    in("AntiEntropy").replace("leadership.env().hasAcceptor() &&", "false &&")),
             Mutant.of(
                     "R16: a comparison also counts for later ballots",
                     Scenario.SETTLED_ORPHAN,
-                    in("Leader").remove("missedWrites.requireAllComparisons();")),
+                    in("SentRows").remove("missed.requireAllComparisons();")),
             Mutant.of(
                     "a leader settles rows that only its cache has",
                     Scenario.LEADER_MISSES_WRITES,
-                    in("AntiEntropy").replace("leader.cache().storeAllLocally()", "Future.<Void>succeededFuture()")),
+                    in("AntiEntropy").replace("cache.storeAllLocally()", "Future.<Void>succeededFuture()")),
             Mutant.of(
                     "a comparison counts before the leader is verified",
                     Scenario.UNVERIFIED_COMPARISON,

@@ -63,15 +63,15 @@ final class SiteMutants {
             Mutant.of(
                     "L6: a replaced leader answers",
                     Scenario.FEED_OF_REPLACED_LEADER,
-                    in("LaneFeeds").replace("leader.confirmLeadership()", "Future.succeededFuture()")),
+                    in("LaneFeeds").replace("leader.confirmation().request()", "Future.succeededFuture()")),
             Mutant.of(
                     "L6: an unverified leader answers",
                     Scenario.FEED_OF_UNVERIFIED_LEADER,
-                    in("LaneFeeds").remove("&& leader.isVerified()")),
+                    in("LaneFeeds").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "L6: a scan misses the keys that only the cache has",
                     Scenario.SHARED_ROW_ONLY_IN_CACHE,
-                    in("FeedReader").remove("stored = leader.cache().storeAllLocally();")),
+                    in("FeedReader").remove("stored = cache.storeAllLocally();")),
             Mutant.of(
                     "L6: a scan skips the cursor's own ballot",
                     in("FeedReader").replace("!stored.stamp().ballot().isBelow(", "stored.stamp().ballot().isAbove(")),

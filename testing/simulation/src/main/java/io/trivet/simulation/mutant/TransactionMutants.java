@@ -30,9 +30,9 @@ final class TransactionMutants {
                     "T3: an intent is confirmed before it is chosen",
                     in("KeyBatch")
                             .insertAfter(
-                                    "respondIfRejected(caller);",
-                                    "if (caller.operation().action() instanceof TransactionStep.WriteIntent)"
-                                            + " intake.respond(caller, caller.outcome());")),
+                                    "respondIfRejected(pending);",
+                                    "if (pending.operation().action() instanceof TransactionStep.WriteIntent)"
+                                            + " pending.respond(pending.outcome());")),
             Mutant.of(
                     "T4: a step takes any intent for the one that it names",
                     in("IntentApplier").replace("intent.stamp().equals(stamp)", "true")),

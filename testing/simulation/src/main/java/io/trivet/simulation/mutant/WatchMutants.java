@@ -32,8 +32,8 @@ final class WatchMutants {
                     "a new leader scans before it is verified",
                     10_000,
                     in("ChangeFeed")
-                            .replace("scanning && leader.isVerified()", "scanning")
-                            .remove("&& leader.isVerified()")),
+                            .replace("scanning && leader.leadership().isVerified()", "scanning")
+                            .remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "expiries from before a watch are not loaded",
                     200,

@@ -117,7 +117,7 @@ public enum Scenario {
         cluster.worker(A).put("k", "old");
         cluster.worker(A).get("k");
         cluster.run(50);
-        for (int i = 0; i <= cluster.settings().limits().cachedKeys(); i++) {
+        for (int i = 0; i <= cluster.settings().limits().cache().keys(); i++) {
             // The second use ends the key's probation.
             cluster.worker(A).get("other" + i);
             cluster.worker(A).get("other" + i);

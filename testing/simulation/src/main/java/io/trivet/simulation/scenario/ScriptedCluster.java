@@ -192,6 +192,8 @@ final class ScriptedCluster {
         ConsensusSettings.Retention retention = new ConsensusSettings.Retention(60_000, 3_600_000, 100_000);
         ConsensusSettings.Times times = new ConsensusSettings.Times(20, 200, 8, 300, 2_000, 40, maintenance, retention);
         return new ConsensusSettings(
-                times, new ConsensusSettings.Limits(8, 100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000, 100, 10, 10));
+                times,
+                new ConsensusSettings.Limits(
+                        8, new ConsensusSettings.Cache(100, Long.MAX_VALUE, Integer.MAX_VALUE, 1_000), 100, 10, 10));
     }
 }

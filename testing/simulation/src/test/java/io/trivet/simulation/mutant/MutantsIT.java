@@ -18,7 +18,8 @@ final class MutantsIT {
             "a write batch throws",
             SourcePatch.in("WriteBatchApplier")
                     .insertBefore(
-                            "state = state.isPresent() ?", "if (true) throw new IllegalStateException(\"injected\");"));
+                            "if (!state.isPresent()) { state = state.withWrittenAt(",
+                            "if (true) throw new IllegalStateException(\"injected\");"));
 
     private static final int SEEDS = 100;
 

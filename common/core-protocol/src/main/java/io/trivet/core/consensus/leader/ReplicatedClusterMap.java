@@ -1,5 +1,8 @@
 package io.trivet.core.consensus.leader;
 
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.BallotGenerator;
+import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -24,11 +27,13 @@ public final class ReplicatedClusterMap {
     private static final Bytes KEY = Bytes.utf8("map");
     private static final String MEDIA_TYPE = "application/x-trivet-map";
 
-    private final Leader leader;
+    private final Leadership leadership;
+    private final KeyCache cache;
     private final Release release;
 
     private ReplicatedClusterMap(Leader leader, Release release) {
-        this.leader = leader;
+        this.leadership = leader.leadership();
+        this.cache = leader.cache();
         this.release = release;
     }
 
@@ -36,15 +41,15 @@ public final class ReplicatedClusterMap {
     public static ReplicatedClusterMap prepare(
             ReplicaEnvironment env, PartitionConfig mapVoters, BallotGenerator ballots, Release release) {
         Optional<Ballot> ballot = ballots.next(mapVoters);
-        SharedLeaderResources lane = new SharedLeaderResources(env);
+        LaneResources lane = new LaneResources(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
-        leader.prepare();
+        leader.leadership().prepare();
         return new ReplicatedClusterMap(leader, release);
     }
 
     /** Succeeds when a quorum of the map voters has promised. */
     public Future<Void> elected() {
-        return leader.elected();
+        return leadership.elected();
     }
 
     /**
@@ -52,7 +57,7 @@ public final class ReplicatedClusterMap {
      * with a {@link ClusterMapCodec.LaterVersionException} if this release may not use the chosen map.
      */
     public Future<Optional<ClusterMap>> update(Function<Optional<ClusterMap>, Optional<ClusterMap>> change) {
-        return leader.rewrite(KEY, row -> change.apply(row.map(this::decode)).map(ReplicatedClusterMap::encode))
+        return cache.rewrite(KEY, row -> change.apply(row.map(this::decode)).map(ReplicatedClusterMap::encode))
                 .map(row -> row.map(this::decode));
     }
 
@@ -67,14 +72,14 @@ public final class ReplicatedClusterMap {
 
     /** Switches to the voters of a newly chosen map. */
     public void reconfigure(PartitionConfig mapVoters) {
-        leader.reconfigure(mapVoters);
+        leadership.reconfigure(mapVoters);
     }
 
     public void resign(String reason) {
-        leader.resign(reason);
+        leadership.resign(reason);
     }
 
-    public Leader leader() {
-        return leader;
+    public Leadership leadership() {
+        return leadership;
     }
 }

@@ -22,8 +22,22 @@ public record ConsensusSettings(Times times, Limits limits) {
             long probeTimeoutMillis,
             Maintenance maintenance,
             Retention retention) {
-        public static final Times DEFAULT =
-                new Times(100, 1_000, 25, 2_000, 10_000, 100, Maintenance.DEFAULT, Retention.DEFAULT);
+        private static final long RESEND_MILLIS = 100;
+        private static final long MAX_RESEND_MILLIS = 1_000;
+        private static final long HEDGE_MILLIS = 25;
+        private static final long PREPARE_TIMEOUT_MILLIS = 2_000;
+        private static final long QUORUM_TIMEOUT_MILLIS = 10_000;
+        private static final long PROBE_TIMEOUT_MILLIS = 100;
+
+        public static final Times DEFAULT = new Times(
+                RESEND_MILLIS,
+                MAX_RESEND_MILLIS,
+                HEDGE_MILLIS,
+                PREPARE_TIMEOUT_MILLIS,
+                QUORUM_TIMEOUT_MILLIS,
+                PROBE_TIMEOUT_MILLIS,
+                Maintenance.DEFAULT,
+                Retention.DEFAULT);
 
         /** Returns how long an operation waits for an intent. A longer wait would make its gateway start a failover. */
         public long blockedMillis() {
@@ -40,8 +54,13 @@ public record ConsensusSettings(Times times, Limits limits) {
      * @param sweeps applies to sweeps for expired values and old tombstones
      */
     public record Maintenance(long intervalMillis, long settleMillis, Cooldown scrubs, Cooldown sweeps) {
-        public static final Maintenance DEFAULT =
-                new Maintenance(1_000, 3_000, new Cooldown(1_000, 600_000), new Cooldown(2_000, 600_000));
+        private static final long INTERVAL_MILLIS = 1_000;
+        private static final long SETTLE_MILLIS = 3_000;
+        private static final long MAX_PAUSE_MILLIS = 600_000;
+        private static final Cooldown SCRUBS = new Cooldown(1_000, MAX_PAUSE_MILLIS);
+        private static final Cooldown SWEEPS = new Cooldown(2_000, MAX_PAUSE_MILLIS);
+
+        public static final Maintenance DEFAULT = new Maintenance(INTERVAL_MILLIS, SETTLE_MILLIS, SCRUBS, SWEEPS);
 
         public static Maintenance withoutCooldown(long intervalMillis) {
             return new Maintenance(intervalMillis, 0, new Cooldown(0, 0), new Cooldown(0, 0));
@@ -64,30 +83,48 @@ public record ConsensusSettings(Times times, Limits limits) {
      * @param purgeGraceMillis the age at which a tombstone may be purged
      */
     public record Retention(long retryHorizonMillis, long maxIdAheadMillis, long purgeGraceMillis) {
-        public static final Retention DEFAULT = new Retention(60_000, 3_600_000, 600_000);
+        private static final long RETRY_HORIZON_MILLIS = 60_000;
+        private static final long MAX_ID_AHEAD_MILLIS = 3_600_000;
+        private static final long PURGE_GRACE_MILLIS = 600_000;
+
+        public static final Retention DEFAULT =
+                new Retention(RETRY_HORIZON_MILLIS, MAX_ID_AHEAD_MILLIS, PURGE_GRACE_MILLIS);
     }
 
     /**
      * Upper bounds on memory and message sizes.
      *
      * @param recentIds operation ids per row, and writes per batch
-     * @param cachedKeys keys that a leader caches before it packs idle ones
-     * @param cachedBytes bytes of values that a leader caches before it packs idle keys
-     * @param laneCachedBytes like {@code cachedBytes}, but for all leaders of a lane together
-     * @param packedBytes bytes of packed rows per lane
      * @param pendingOperations unanswered operations per leader
      * @param missedKeys missed keys recorded per replica; a comparison finds further keys
      * @param pageSize rows per message in background work
      */
-    public record Limits(
-            int recentIds,
-            int cachedKeys,
-            long cachedBytes,
-            long laneCachedBytes,
-            long packedBytes,
-            int pendingOperations,
-            int missedKeys,
-            int pageSize) {
-        public static final Limits DEFAULT = new Limits(50, 10_000, 1 << 20, 16 << 20, 1 << 20, 10_000, 1_000, 512);
+    public record Limits(int recentIds, Cache cache, int pendingOperations, int missedKeys, int pageSize) {
+        private static final int RECENT_IDS = 50;
+        private static final int PENDING_OPERATIONS = 10_000;
+        private static final int MISSED_KEYS = 1_000;
+        private static final int PAGE_ROWS = 512;
+
+        public static final Limits DEFAULT = withCache(Cache.DEFAULT);
+
+        public static Limits withCache(Cache cache) {
+            return new Limits(RECENT_IDS, cache, PENDING_OPERATIONS, MISSED_KEYS, PAGE_ROWS);
+        }
+    }
+
+    /**
+     * The sizes of the leaders' caches.
+     *
+     * @param keys keys that a leader caches before it packs idle ones
+     * @param bytes bytes of values that a leader caches before it packs idle keys
+     * @param laneBytes like {@code bytes}, but for all leaders of a lane together
+     * @param packedBytes bytes of packed rows per lane
+     */
+    public record Cache(int keys, long bytes, long laneBytes, long packedBytes) {
+        private static final int KEYS = 500;
+        private static final int MIB = 1 << 20;
+
+        /** A worker derives the two sizes of a lane from its heap. */
+        public static final Cache DEFAULT = new Cache(KEYS, MIB, 16 * MIB, MIB);
     }
 }

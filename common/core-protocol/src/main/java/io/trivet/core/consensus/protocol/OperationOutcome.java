@@ -1,7 +1,9 @@
 package io.trivet.core.consensus.protocol;
 
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import java.util.Optional;
 
@@ -17,7 +19,13 @@ public sealed interface OperationOutcome
     record Done(WriteReply reply) implements OperationOutcome {}
 
     /** The read succeeded. The row comes without its recent operations, and is empty if the key is absent. */
-    record Found(Optional<Row> row) implements OperationOutcome {}
+    record Found(Optional<Row> row) implements OperationOutcome {
+        /** Includes the tombstone of a shared key. Only reads that ask for it may get it. */
+        public static Found of(RowStamp stamp, KeyState state) {
+            boolean known = state.isPresent() || !state.clock().shared().isEmpty();
+            return new Found(known ? Optional.of(new Row(stamp, state.withoutRecentOperations())) : Optional.empty());
+        }
+    }
 
     /** The value is larger than the read accepts. */
     record TooLarge(int size) implements OperationOutcome {}

@@ -1,7 +1,7 @@
 package io.trivet.core.consensus.replica;
 
+import io.trivet.core.consensus.leader.LaneResources;
 import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.consensus.leader.SharedLeaderResources;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -32,7 +32,7 @@ public final class LaneReplicas {
     private final ReplicaEnvironment env;
     private final ReplicaStorage storage;
     private final IntPredicate belongsToLane;
-    private final SharedLeaderResources lane;
+    private final LaneResources lane;
     private final Map<Integer, PartitionReplica> replicas = new HashMap<>();
     private Optional<ClusterMap> map = Optional.empty();
     private boolean closed;
@@ -45,7 +45,7 @@ public final class LaneReplicas {
         this.env = env;
         this.storage = storage;
         this.belongsToLane = belongsToLane;
-        this.lane = new SharedLeaderResources(env);
+        this.lane = new LaneResources(env);
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 
@@ -173,14 +173,15 @@ public final class LaneReplicas {
     public Optional<Leader> activeLeader(int partition) {
         return Optional.ofNullable(replicas.get(partition))
                 .flatMap(PartitionReplica::leader)
-                .filter(Leader::isLeading);
+                .filter(each -> each.leadership().isLeading());
     }
 
     /** Returns the ballot of each partition that this lane leads. */
     public Map<Integer, Ballot> leaderBallots() {
         Map<Integer, Ballot> leads = new TreeMap<>();
-        replicas.forEach((partition, replica) ->
-                replica.leader().filter(Leader::isLeading).ifPresent(leader -> leads.put(partition, leader.ballot())));
+        replicas.forEach((partition, replica) -> replica.leader()
+                .filter(each -> each.leadership().isLeading())
+                .ifPresent(leader -> leads.put(partition, leader.leadership().ballot())));
         return leads;
     }
 

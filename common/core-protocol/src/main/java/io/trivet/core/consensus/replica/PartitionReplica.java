@@ -1,8 +1,8 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.core.consensus.leader.BallotGenerator;
+import io.trivet.core.consensus.election.BallotGenerator;
+import io.trivet.core.consensus.leader.LaneResources;
 import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.consensus.leader.SharedLeaderResources;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -22,7 +22,7 @@ final class PartitionReplica {
     private final int partition;
     private final ReplicaEnvironment env;
     private final ReplicaStorage storage;
-    private final SharedLeaderResources lane;
+    private final LaneResources lane;
     private final Acceptor acceptor;
     private final BallotGenerator ballots;
     private Optional<Leader> leader = Optional.empty();
@@ -34,7 +34,7 @@ final class PartitionReplica {
             int partition,
             ReplicaEnvironment env,
             ReplicaStorage storage,
-            SharedLeaderResources lane,
+            LaneResources lane,
             AcceptorState recovered) {
         this.partition = partition;
         this.env = env;
@@ -60,16 +60,20 @@ final class PartitionReplica {
 
     /** A candidate counts as a busy leader. Otherwise each slow election would be overtaken by the next voter's. */
     Future<ReplicaResponse> answerProbe(boolean needsQuorum) {
-        Optional<Leader> leading = leader.filter(present -> !present.hasEnded());
+        Optional<Leader> leading =
+                leader.filter(present -> !present.leadership().hasEnded());
         if (leading.isEmpty()) {
             return Future.succeededFuture(new ReplicaResponse.NotLeading());
         }
         Future<Void> confirmed = needsQuorum
-                ? leading.get().elected().compose(won -> leading.get().confirmLeadership())
+                ? leading.get()
+                        .leadership()
+                        .elected()
+                        .compose(won -> leading.get().confirmation().request())
                 : Future.succeededFuture();
         return confirmed
-                .<ReplicaResponse>map(
-                        done -> new ReplicaResponse.Leading(leading.get().ballot()))
+                .<ReplicaResponse>map(done ->
+                        new ReplicaResponse.Leading(leading.get().leadership().ballot()))
                 .otherwise(new ReplicaResponse.NotLeading());
     }
 
@@ -149,14 +153,14 @@ final class PartitionReplica {
         successor = Rejected.NO_HINT;
         Leader attempt = new Leader(lane, partition, config(), ballot.get(), ballots);
         leader = Optional.of(attempt);
-        attempt.ended().onSuccess(lastBallot -> leader = leader.filter(present -> present != attempt));
-        attempt.prepare();
+        attempt.leadership().ended().onSuccess(lastBallot -> leader = leader.filter(present -> present != attempt));
+        attempt.leadership().prepare();
         return leader;
     }
 
     /** Later operations are redirected to the successor, until a higher ballot appears or a failover starts. */
     Future<Void> transferLeadership(int to) {
-        return leader.map(leading -> leading.transferTo(to))
+        return leader.map(leading -> leading.leadership().transferTo(to))
                 .orElseGet(() -> Future.failedFuture("this worker does not lead the partition"))
                 .onSuccess(transferred -> successor = to);
     }
@@ -182,14 +186,14 @@ final class PartitionReplica {
         boolean removed = !config.isReplica(env.self());
         if (removed) {
             // Resign before the rows are dropped. Otherwise the leader would report existing keys as absent (F10).
-            leader.ifPresent(leading -> leading.resign("this worker is no longer a replica"));
+            leader.ifPresent(leading -> leading.leadership().resign("this worker is no longer a replica"));
         }
         Future<Void> stored = acceptor.applyConfig(config)
                 .map(storage::commit)
                 .orElse(Future.succeededFuture())
                 .mapEmpty();
         if (!removed) {
-            leader.ifPresent(leading -> leading.reconfigure(config));
+            leader.ifPresent(leading -> leading.leadership().reconfigure(config));
             boolean due = leader.isEmpty() && acceptor.promise().epoch() < config.epoch();
             if (newPreferredLeader == env.self() && due) {
                 long waitMillis = env.withDistance(env.settings().times().probeTimeoutMillis());
@@ -206,7 +210,7 @@ final class PartitionReplica {
     }
 
     void resign(String reason) {
-        leader.ifPresent(leading -> leading.resign(reason));
+        leader.ifPresent(leading -> leading.leadership().resign(reason));
     }
 
     /** Also prevents pending probes and timers from starting an election. */

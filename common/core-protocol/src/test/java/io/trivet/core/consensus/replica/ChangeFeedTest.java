@@ -59,7 +59,11 @@ class ChangeFeedTest {
     @Test
     void noWatchStartsDuringABallotRenewal() {
         cluster.othersAreSilent = true;
-        cluster.replica().activeLeader(P).orElseThrow().reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
+        cluster.replica()
+                .activeLeader(P)
+                .orElseThrow()
+                .leadership()
+                .reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
         ChangePoll first = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, WatchPosition.NONE)), false, 0);
         ChangeBatch received = feed.poll("gateway", first).result();
         assertEquals(List.of(), received.partitions());

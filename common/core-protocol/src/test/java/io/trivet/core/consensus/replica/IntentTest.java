@@ -131,7 +131,7 @@ class IntentTest {
     @Test
     void largeIntentsCannotFillTheCache() {
         String mebibyte = "v".repeat(1 << 20);
-        long limit = ConsensusSettings.DEFAULT.limits().laneCachedBytes() >> 20;
+        long limit = ConsensusSettings.DEFAULT.limits().cache().laneBytes() >> 20;
         for (int i = 0; i <= limit; i++) {
             assertInstanceOf(Observed.class, claim("large" + i, put(mebibyte)));
         }

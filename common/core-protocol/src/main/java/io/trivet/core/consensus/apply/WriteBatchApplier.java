@@ -1,0 +1,330 @@
+package io.trivet.core.consensus.apply;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionState;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.WriteReply.Kind;
+import io.trivet.core.lock.LockChange;
+import io.trivet.core.lock.LockCodec;
+import io.trivet.core.lock.LockState;
+import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SharedRow;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Applies the waiting writes of one key in memory, so that only the final row needs to be replicated. The caller must
+ * hold back the replies until that row is chosen (F5).
+ */
+public final class WriteBatchApplier {
+    private final ConsensusSettings settings;
+    private final IdempotencyCheck idempotency;
+    private final long wallClockMillis;
+    private final Ballot ballot;
+    private final long stepBefore;
+    private final long fencingFloor;
+    private KeyState state;
+    private int changes;
+    private Optional<SharedKey> shared = Optional.empty();
+    private boolean tentative;
+    private long causalRound;
+
+    public WriteBatchApplier(
+            ConsensusSettings settings,
+            long wallClockMillis,
+            Ballot ballot,
+            long stepBefore,
+            KeyState state,
+            long fencingFloor) {
+        this.settings = settings;
+        this.idempotency = new IdempotencyCheck(settings, wallClockMillis);
+        this.wallClockMillis = wallClockMillis;
+        this.ballot = ballot;
+        this.stepBefore = stepBefore;
+        this.state = state;
+        this.fencingFloor = fencingFloor;
+    }
+
+    /** Makes the batch follow the rules of linked sites. Call this first. */
+    public void share(SharedKey key) {
+        shared = Optional.of(key);
+    }
+
+    /** Whether this site decides alone about the key. */
+    boolean isAtHome() {
+        return shared.map(SharedKey::isAtHome).orElse(true);
+    }
+
+    boolean isBecomingHome() {
+        return shared.filter(SharedKey::isBecomingHome).isPresent();
+    }
+
+    /** Deletes an expired value. Call this before applying any operation. */
+    public void expireIfDue() {
+        if (shared.isPresent()) {
+            shared.get().expire(state, wallClockMillis).ifPresent(this::store);
+        } else if (state.isExpired(wallClockMillis)) {
+            write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
+        }
+    }
+
+    public OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
+        if (operation.action() instanceof Operation.Action.Merge merge) {
+            return merge(merge);
+        }
+        Optional<OperationOutcome> decidedById = idempotency.check(operation, state);
+        if (decidedById.isPresent()) {
+            return decidedById.get();
+        }
+        Operation.Action action = operation.action();
+        causalRound = 0;
+        if (action instanceof Operation.Action.Causal causal) {
+            action = causal.write();
+            causalRound = causal.round();
+        }
+        if (shared.isPresent() && !shared.get().allows(action, operation.precondition(), tentative)) {
+            return isBecomingHome()
+                    ? OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED)
+                    : decline(operation, mayBeDuplicate, Kind.NOT_AT_HOME);
+        }
+        Optional<Kind> failure = operation.precondition().check(state);
+        return failure.isPresent()
+                ? decline(operation, mayBeDuplicate, failure.get())
+                : applyAction(operation, mayBeDuplicate, action);
+    }
+
+    /** Repeating a merge changes nothing, so the row need not remember it. */
+    private OperationOutcome merge(Operation.Action.Merge merge) {
+        Optional<SharedRow> theirs = shared.flatMap(key -> key.admit(merge));
+        if (theirs.isPresent() && !shared.get().hasRoom(state, theirs.get())) {
+            return new OperationOutcome.Done(reply(Kind.LIMIT_EXCEEDED, 0));
+        }
+        theirs.flatMap(row -> shared.get().merge(state, row, wallClockMillis)).ifPresent(change -> {
+            store(change);
+            // Watches take a tombstone for an expiry if its ETag is the row's last step.
+            changes += state.isPresent() ? 0 : 1;
+        });
+        return new OperationOutcome.Done(reply(theirs.isPresent() ? Kind.REPLACED : Kind.PRECONDITION_FAILED, 0));
+    }
+
+    private OperationOutcome applyAction(Operation operation, boolean mayBeDuplicate, Operation.Action action) {
+        if (action instanceof Operation.Action.Put put) {
+            Kind kind = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
+            // The version of an existing key never falls. Otherwise an outdated condition could match it again.
+            long version = Math.max(
+                    state.version() + 1,
+                    put.saved().map(Operation.Action.Saved::version).orElse(0L));
+            write(
+                    new KeyState.Content.Value(put.value(), put.mediaType()),
+                    version,
+                    put.saved().map(Operation.Action.Saved::expiresAt).orElse(expiry(put.ttlMillis())));
+            return record(operation, reply(kind, 0));
+        }
+        if (action instanceof Operation.Action.Increment increment) {
+            return increment(operation, mayBeDuplicate, increment);
+        }
+        if (action instanceof Operation.Action.OnLock onLock) {
+            return changeLock(operation, mayBeDuplicate, onLock);
+        }
+        if (!state.isPresent()) {
+            return decline(operation, mayBeDuplicate, Kind.ABSENT);
+        }
+        if (action instanceof Operation.Action.Touch touch) {
+            return touch(operation, mayBeDuplicate, touch);
+        }
+        write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
+        return record(operation, reply(Kind.DELETED, 0));
+    }
+
+    private OperationOutcome touch(Operation operation, boolean mayBeDuplicate, Operation.Action.Touch touch) {
+        long number = nextFencingNumber();
+        Optional<Bytes> versions =
+                shared.isEmpty() ? Optional.of(Bytes.EMPTY) : shared.get().touch(state, number, causalRound);
+        if (versions.isEmpty()) {
+            return decline(operation, mayBeDuplicate, Kind.NOT_AT_HOME);
+        }
+        KeyClock clock = new KeyClock(number, versions.get());
+        change(state.content(), state.etag(), state.version() + 1, expiry(touch.ttlMillis()), clock);
+        return record(operation, reply(Kind.TOUCHED, 0));
+    }
+
+    private OperationOutcome increment(
+            Operation operation, boolean mayBeDuplicate, Operation.Action.Increment increment) {
+        long sum;
+        String type = "text/plain";
+        try {
+            long before = 0;
+            if (state.content() instanceof KeyState.Content.Value value) {
+                before = parseDecimal(value.bytes());
+                type = value.mediaType();
+            }
+            sum = Math.addExact(before, increment.delta());
+        } catch (NumberFormatException | ArithmeticException notANumber) {
+            return decline(operation, mayBeDuplicate, Kind.NOT_A_NUMBER);
+        }
+        if (increment.delta() > 0 && sum > increment.max()) {
+            long millisLeft = state.expiresAt() == KeyState.NEVER ? 0 : state.expiresAt() - wallClockMillis;
+            return decline(operation, mayBeDuplicate, reply(Kind.LIMIT_EXCEEDED, millisLeft));
+        }
+        Kind kind = state.isPresent() ? Kind.REPLACED : Kind.CREATED;
+        long expiresAt = state.isPresent() ? state.expiresAt() : expiry(increment.ttlMillis());
+        write(new KeyState.Content.Value(Bytes.utf8(Long.toString(sum)), type), state.version() + 1, expiresAt);
+        return record(operation, reply(kind, sum));
+    }
+
+    private OperationOutcome changeLock(Operation operation, boolean mayBeDuplicate, Operation.Action.OnLock action) {
+        Optional<LockState> before = LockCodec.decode(state.content());
+        if (before.isEmpty()) {
+            return decline(operation, mayBeDuplicate, Kind.NOT_A_LOCK);
+        }
+        LockChange.Result result = LockChange.apply(before.get(), action, wallClockMillis, nextFencingNumber());
+        LockState after = result.lock();
+        if (result.decline().isEmpty() || !after.equals(before.get())) {
+            write(LockCodec.encode(after), after.isEmpty() ? 0 : state.version() + 1, after.expiresAt());
+        }
+        if (result.decline().isPresent()) {
+            return decline(operation, mayBeDuplicate, result.decline().get());
+        }
+        WriteReply written = reply(after.isEmpty() ? Kind.DELETED : Kind.REPLACED, 0);
+        int permit = result.holder().map(LockState.Holder::permit).orElse(0);
+        long fencingNumber =
+                result.holder().map(LockState.Holder::fencingNumber).orElse(0L);
+        return record(
+                operation, new WriteReply(written.kind(), written.etag(), written.version(), permit, fencingNumber));
+    }
+
+    /** Accepts only ASCII digits and a sign. {@link Long#parseLong} alone would also accept other Unicode digits. */
+    private static long parseDecimal(Bytes bytes) {
+        for (byte each : bytes.array()) {
+            if (each < '0' && each != '-' && each != '+' || each > '9') {
+                throw new NumberFormatException("not a decimal number");
+            }
+        }
+        return Long.parseLong(bytes.text());
+    }
+
+    private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, Kind kind) {
+        return decline(operation, mayBeDuplicate, reply(kind, 0));
+    }
+
+    private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, WriteReply reply) {
+        // Record the decline if another attempt may exist. That attempt could otherwise be applied later (F2, F4).
+        if (!mayBeDuplicate) {
+            return new OperationOutcome.Done(reply);
+        }
+        keepValue();
+        return record(operation, reply);
+    }
+
+    /** Makes a new row, but changes neither the value, the ETag nor the version (R7, F14). */
+    private void keepValue() {
+        changes++;
+        // Restart a tombstone's grace period. Otherwise a recorded decline could be purged immediately (S2).
+        if (!state.isPresent()) {
+            state = state.withWrittenAt(wallClockMillis);
+        }
+    }
+
+    private OperationOutcome record(Operation operation, WriteReply reply) {
+        idempotency.record(operation, reply);
+        return new OperationOutcome.Done(reply);
+    }
+
+    private WriteReply reply(Kind kind, long counter) {
+        return WriteReply.of(kind, state, counter);
+    }
+
+    /** Each write gets its own ETag, although the batch produces only one row. */
+    RowStamp nextStamp() {
+        return new RowStamp(ballot, stepBefore + changes + 1);
+    }
+
+    private void write(KeyState.Content content, long version, long expiresAt) {
+        long number = nextFencingNumber();
+        Bytes versions = shared.isEmpty()
+                ? Bytes.EMPTY
+                : shared.get().write(state, number, content, wallClockMillis, causalRound);
+        change(content, nextStamp(), version, expiresAt, new KeyClock(number, versions));
+    }
+
+    /** A new ETag makes {@code If-Match} fail, and so protects versions that a writer has not seen. */
+    private void store(SharedKey.Change change) {
+        boolean same = !change.hasOtherVersions();
+        long version = change.content().isValue() ? state.version() + (same ? 0 : 1) : 0;
+        KeyClock clock = new KeyClock(nextFencingNumber(), change.shared());
+        change(change.content(), same ? state.etag() : nextStamp(), version, change.expiresAt(), clock);
+    }
+
+    private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt, KeyClock clock) {
+        changes++;
+        state = new KeyState(
+                content, etag, version, expiresAt, wallClockMillis, clock, state.recent(), state.transactions());
+    }
+
+    private long nextFencingNumber() {
+        long last = Math.max(state.fencingNumber(), fencingFloor);
+        return (shared.isEmpty() ? last : Math.max(last, shared.get().fencingFloor(fencingFloor))) + 1;
+    }
+
+    private long expiry(long ttlMillis) {
+        return ttlMillis == Operation.Action.NO_TTL ? KeyState.NEVER : wallClockMillis + ttlMillis;
+    }
+
+    /** Returns the state after the operations so far. It lacks the replies that this batch has recorded. */
+    public KeyState state() {
+        return state;
+    }
+
+    long wallClockMillis() {
+        return wallClockMillis;
+    }
+
+    IdempotencyCheck newIdempotencyCheck() {
+        return new IdempotencyCheck(settings, wallClockMillis);
+    }
+
+    Optional<RecentOperations.Entry> findRecorded(OperationId id) {
+        return idempotency.find(id, state.recent());
+    }
+
+    /** Returns a batch that computes an intent's next state. Only the anchor checks ids, so it remembers none. */
+    WriteBatchApplier tentative() {
+        WriteBatchApplier next = new WriteBatchApplier(
+                settings, wallClockMillis, ballot, stepBefore + changes, state.withoutRecentOperations(), fencingFloor);
+        next.shared = shared;
+        next.tentative = true;
+        return next;
+    }
+
+    void setTransactions(TransactionState transactions) {
+        state = state.withTransactions(transactions);
+        keepValue();
+    }
+
+    /** Takes over the result of a {@link #tentative} batch. */
+    void adopt(KeyState next) {
+        next.recent().operations().forEach(idempotency::record);
+        state = next.withRecentOperations(state.recent()).withTransactions(state.transactions());
+    }
+
+    public boolean hasChanges() {
+        return changes > 0;
+    }
+
+    /** Returns the row to replicate. If it remembers too many operations, it drops the answered ones first. */
+    public Row toRow(Predicate<RecentOperations.Entry> answered) {
+        // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
+        RecentOperations recent = idempotency.appendTo(state.recent(), answered);
+        return new Row(new RowStamp(ballot, stepBefore + changes), state.withRecentOperations(recent));
+    }
+}

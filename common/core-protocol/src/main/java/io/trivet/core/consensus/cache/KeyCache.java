@@ -1,0 +1,271 @@
+package io.trivet.core.consensus.cache;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.key.ChosenRow;
+import io.trivet.core.consensus.key.KeyContext;
+import io.trivet.core.consensus.key.KeyQueue;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * A leader's LRU cache of keys, each with its {@link KeyQueue}. Evicted rows move to a more compact second level,
+ * {@link PackedRows}, before they are dropped.
+ *
+ * <p>A new key is on probation, and is dropped early unless it is used again. Otherwise the keys of a large data set
+ * would displace the hot keys. They would also live long enough to fill the old generation of the heap.
+ */
+public final class KeyCache implements KeyQueue.Cache {
+    private static final int EVICTION_CANDIDATES = 16;
+
+    /** Keys on probation get the cache's limit divided by this number. A tiny cache has no probation. */
+    private static final int PROBATION_DIVISOR = 16;
+
+    private final KeyContext context;
+    private final Leadership leadership;
+    private final KeyCacheBudget budget;
+    private final ConsensusSettings.Cache limits;
+    private final Map<Bytes, KeyQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Includes all dirty keys, so that a listing does not have to visit the whole cache. */
+    private final Set<KeyQueue> possiblyDirty = new LinkedHashSet<>();
+
+    private final Set<KeyQueue> onProbation = new LinkedHashSet<>();
+    private final PackedRows packed;
+    private long bytes;
+
+    public KeyCache(KeyContext context, KeyCacheBudget budget) {
+        this.context = context;
+        this.leadership = context.leadership();
+        this.budget = budget;
+        this.limits = leadership.settings().limits().cache();
+        this.packed = new PackedRows(leadership, budget);
+    }
+
+    public KeyQueue get(Bytes key) {
+        KeyQueue queue = queues.get(key);
+        if (queue == null) {
+            queue = new KeyQueue(context, this, key);
+            packed.unpack(queue);
+            if (!queue.chosenRow().isKnown() && !budget.wasDropped(key)) {
+                startProbation(queue);
+            }
+            evictIfNeeded(1);
+            queues.put(key, queue);
+        } else {
+            onProbation.remove(queue);
+        }
+        return queue;
+    }
+
+    /**
+     * Updates a key without an operation id, and returns the row that is chosen afterwards.
+     *
+     * @param change computes the new content from the chosen row, or returns empty to only read the row
+     */
+    public Future<Optional<Row>> rewrite(Bytes key, Function<Optional<Row>, Optional<KeyState.Content>> change) {
+        return get(key).rewrite(change);
+    }
+
+    /** Deletes the key's value if it has expired, and returns the row that is chosen afterwards. */
+    public Future<Optional<Row>> expire(Bytes key) {
+        KeyQueue queue = get(key);
+        return queue.expire().map(done -> queue.chosenRow().row());
+    }
+
+    @Override
+    public Future<PurgeWatermark> watermark() {
+        KeyQueue queue = get(PurgeWatermark.KEY);
+        ChosenRow chosen = queue.chosenRow();
+        return chosen.isKnown()
+                ? Future.succeededFuture(PurgeWatermark.of(chosen.row()))
+                : queue.enqueue(queue::ensureKnown).map(known -> PurgeWatermark.of(chosen.row()));
+    }
+
+    /** Succeeds once a watermark is chosen that the function leaves unchanged. */
+    public Future<Void> raiseWatermark(UnaryOperator<PurgeWatermark> raise) {
+        return get(PurgeWatermark.KEY).raiseWatermark(raise);
+    }
+
+    /** A key that is still busy when its probation ends stays in the cache. */
+    private void startProbation(KeyQueue queue) {
+        int limit = limits.keys() / PROBATION_DIVISOR;
+        if (limit == 0) {
+            return;
+        }
+        onProbation.add(queue);
+        if (onProbation.size() > limit) {
+            KeyQueue eldest = onProbation.iterator().next();
+            onProbation.remove(eldest);
+            if (mayEvict(eldest)) {
+                queues.remove(eldest.key());
+                onEvicted(eldest);
+                budget.onDropped(eldest.key());
+            }
+        }
+    }
+
+    boolean contains(Bytes key) {
+        return queues.containsKey(key) || packed.contains(key);
+    }
+
+    private void evictWhile(BooleanSupplier overLimit, int maxCandidates) {
+        Iterator<KeyQueue> eldest = queues.values().iterator();
+        for (int i = 0; i < maxCandidates && overLimit.getAsBoolean() && eldest.hasNext(); i++) {
+            KeyQueue queue = eldest.next();
+            if (mayEvict(queue)) {
+                eldest.remove();
+                onEvicted(queue);
+                pack(queue);
+            }
+        }
+    }
+
+    /**
+     * Only an idle key whose chosen row is stored locally may be evicted. A verified leader reloads keys from its local
+     * replica, and could otherwise serve a row that was never chosen (F7).
+     */
+    private static boolean mayEvict(KeyQueue queue) {
+        boolean watermark = queue.key().equals(PurgeWatermark.KEY);
+        return !watermark && queue.isIdle() && queue.chosenRow().isClean();
+    }
+
+    private void onEvicted(KeyQueue queue) {
+        if (queue.isMarkedDirty()) {
+            possiblyDirty.remove(queue);
+        }
+        onProbation.remove(queue);
+        addBytes(-queue.chosenRow().valueBytes());
+    }
+
+    private void evictIfNeeded(int newKeys) {
+        evictWhile(() -> exceedsLimits(newKeys), EVICTION_CANDIDATES);
+    }
+
+    void shrinkTo(long maxBytes) {
+        evictWhile(() -> bytes > maxBytes, queues.size());
+    }
+
+    /** Large values are not packed: each would displace thousands of small ones. */
+    private void pack(KeyQueue queue) {
+        if (queue.chosenRow().isStoredLocally()
+                && !leadership.hasEnded()
+                && queue.chosenRow().valueBytes() <= KeyState.Content.LARGE_BYTES) {
+            packed.put(queue.key(), queue.chosenRow().row());
+        }
+    }
+
+    private boolean exceedsLimits(int newKeys) {
+        return queues.size() + newKeys > limits.keys() || bytes > limits.bytes();
+    }
+
+    @Override
+    public void addBytes(long delta) {
+        if (leadership.hasEnded()) {
+            return;
+        }
+        bytes += delta;
+        if (delta > 0) {
+            evictIfNeeded(0);
+        }
+        budget.addBytes(this, delta);
+    }
+
+    /** Makes the local replica store the chosen rows that are only in this cache. */
+    public Future<Void> storeAllLocally() {
+        // A key that is stored meanwhile may be evicted. Its queue would then never resume after a pause.
+        return FutureSequence.forEachInBatches(
+                notStoredLocally(),
+                queue -> queue.chosenRow().isStoredLocally()
+                        ? Future.succeededFuture()
+                        : queue.enqueue(queue::ensureStoredLocally));
+    }
+
+    private List<KeyQueue> notStoredLocally() {
+        return queues.values().stream()
+                .filter(queue -> !queue.chosenRow().isStoredLocally())
+                .toList();
+    }
+
+    /**
+     * Returns the keys whose local row may differ from the chosen row. A key listing must not trust the storage for
+     * these keys. For example, a stored tombstone may never be chosen.
+     */
+    public List<Bytes> dirtyKeys() {
+        possiblyDirty.removeIf(KeyQueue::tryMarkClean);
+        return possiblyDirty.stream().map(KeyQueue::key).toList();
+    }
+
+    /** If a key is neither known nor {@link #isLoading}, a verified leader's own replica stores its chosen row. */
+    public boolean isKnown(Bytes key) {
+        return queues.containsKey(key) && queues.get(key).chosenRow().isKnown();
+    }
+
+    /** Meanwhile the local replica may store a restamped row that is not chosen yet. */
+    public boolean isLoading(Bytes key) {
+        return queues.containsKey(key) && !isKnown(key) && queues.get(key).hasTasks();
+    }
+
+    /** Returns the chosen row of a key that {@link #isKnown}, without waiting for the key's running write. */
+    public Optional<Row> knownRow(Bytes key) {
+        return queues.get(key).chosenRow().row();
+    }
+
+    @Override
+    public void onMarkedDirty(KeyQueue queue) {
+        possiblyDirty.add(queue);
+    }
+
+    /** Visits the chosen rows that the local replica may lack. */
+    public void forEachUnstoredRow(BiConsumer<Bytes, Row> visitor) {
+        notStoredLocally().forEach(queue -> queue.chosenRow().row().ifPresent(row -> visitor.accept(queue.key(), row)));
+    }
+
+    public List<KeyQueue> all() {
+        return List.copyOf(queues.values());
+    }
+
+    /** Whether the cache exceeds its limits, usually because rows that are not stored locally cannot be evicted. */
+    public boolean isFull() {
+        return queues.size() > limits.keys() || bytes > 0 && budget.isFull();
+    }
+
+    /** Whether the cache is so far above its limits that it cannot admit this key. */
+    public boolean hasNoRoomFor(Bytes key) {
+        boolean tooMany = queues.size() > 2 * limits.keys() + EVICTION_CANDIDATES;
+        boolean tooLarge = bytes > limits.bytes() && budget.isFull();
+        return (tooMany || tooLarge) && !queues.containsKey(key);
+    }
+
+    public void startWaitingTasks() {
+        all().forEach(KeyQueue::startWaitingTasks);
+    }
+
+    public void clear(int leaderHint) {
+        List<KeyQueue> all = new ArrayList<>(queues.values());
+        queues.clear();
+        possiblyDirty.clear();
+        onProbation.clear();
+        budget.remove(this, bytes);
+        bytes = 0;
+        // Packed rows are cached rows too, and another leader may have changed them (R15).
+        packed.clear();
+        all.forEach(queue -> queue.end(leaderHint));
+    }
+}

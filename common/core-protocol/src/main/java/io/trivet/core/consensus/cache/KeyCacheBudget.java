@@ -1,0 +1,115 @@
+package io.trivet.core.consensus.cache;
+
+import io.trivet.core.consensus.key.ValueMemory;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyHash;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Limits the memory of all {@link KeyCache}s in a lane. When values exceed the limit, idle keys are evicted. Keys in
+ * use cannot be evicted, so loading stops at twice the limit. Packed rows have a separate limit.
+ */
+public final class KeyCacheBudget implements ValueMemory {
+    private static final int DROPPED_KEYS = 1 << 16;
+
+    private final long maxBytes;
+    private final long maxPackedBytes;
+    private final Set<KeyCache> caches = new LinkedHashSet<>();
+    private long cachedBytes;
+    private long reservedBytes;
+    private int packingCaches;
+
+    /** The hashes of keys that were recently dropped after their probation. Empty until the first. */
+    private int[] dropped = {};
+
+    public KeyCacheBudget(ConsensusSettings.Cache limits) {
+        this.maxBytes = limits.laneBytes();
+        this.maxPackedBytes = limits.packedBytes();
+    }
+
+    void addBytes(KeyCache cache, long bytes) {
+        cachedBytes += bytes;
+        if (bytes > 0) {
+            caches.add(cache);
+            evict();
+        }
+    }
+
+    void remove(KeyCache cache, long bytes) {
+        cachedBytes -= bytes;
+        caches.remove(cache);
+    }
+
+    /** Evicts an eighth more than needed, so that not every operation pays for a search. */
+    private void evict() {
+        if (cachedBytes <= maxBytes) {
+            return;
+        }
+        long target = maxBytes - maxBytes / 8;
+        for (KeyCache cache : List.copyOf(caches)) {
+            if (cachedBytes <= target) {
+                return;
+            }
+            cache.shrinkTo(target / caches.size());
+            caches.remove(cache);
+            caches.add(cache); // The next eviction starts with another partition.
+        }
+    }
+
+    boolean isFull() {
+        if (cachedBytes + reservedBytes > 2 * maxBytes) {
+            evict();
+        }
+        return cachedBytes + reservedBytes > 2 * maxBytes;
+    }
+
+    @Override
+    public boolean isExceeded() {
+        evict();
+        return cachedBytes > maxBytes;
+    }
+
+    @Override
+    public boolean tryReserve(long bytes) {
+        if (isFull()) {
+            return false;
+        }
+        reservedBytes += bytes;
+        return true;
+    }
+
+    @Override
+    public void release(long bytes) {
+        reservedBytes -= bytes;
+    }
+
+    void onDropped(Bytes key) {
+        if (dropped.length == 0) {
+            dropped = new int[DROPPED_KEYS];
+        }
+        long hash = KeyHash.hash(key.array());
+        dropped[(int) hash & DROPPED_KEYS - 1] = (int) (hash >>> Short.SIZE);
+    }
+
+    /** A key that returns this soon is worth caching. The answer is only a hint. */
+    boolean wasDropped(Bytes key) {
+        long hash = KeyHash.hash(key.array());
+        return dropped.length > 0 && dropped[(int) hash & DROPPED_KEYS - 1] == (int) (hash >>> Short.SIZE);
+    }
+
+    /** The caches that currently have packed rows get equal shares. */
+    long packedBytesPerCache() {
+        return maxPackedBytes / Math.max(1, packingCaches);
+    }
+
+    void addPackingCache() {
+        packingCaches++;
+    }
+
+    void removePackingCache() {
+        packingCaches--;
+    }
+}

@@ -1,0 +1,263 @@
+package io.trivet.core.consensus.election;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.topology.PartitionConfig;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+
+/**
+ * One node's right to lead a partition, from its election to its end. It knows ballots and phases, but no rows.
+ *
+ * <p>A leadership can span several ballots ({@link BallotRenewal}), but it never restarts once it has ended.
+ */
+public final class Leadership {
+    private final ReplicaEnvironment env;
+    private final int partition;
+    private final BallotGenerator ballots;
+    private final Listener listener;
+    private final RunningWork runningWork = new RunningWork();
+    private final Promise<Void> elected = Promise.promise();
+    private final Promise<Ballot> ended = Promise.promise();
+    private Phase phase = Phase.PREPARING;
+    private Proposer proposer;
+    private boolean verified;
+    private int leaderHint = Rejected.NO_HINT;
+
+    /** Learns of each change of phase or ballot, after it has happened. */
+    public interface Listener {
+        void onElected();
+
+        /** No replica has promised the new ballot yet. */
+        void onNewBallot();
+
+        /** Another leader may have changed rows between two ballots of this leadership. */
+        void onInterrupted();
+
+        void onResumed();
+
+        void onEnded(String reason);
+    }
+
+    /** Sends nothing yet. Register the leadership before you call {@link #prepare}, which may end it immediately. */
+    public Leadership(
+            ReplicaEnvironment env,
+            int partition,
+            PartitionConfig config,
+            Ballot ballot,
+            BallotGenerator ballots,
+            Listener listener) {
+        this.env = env;
+        this.partition = partition;
+        this.ballots = ballots;
+        this.listener = listener;
+        this.proposer = new Proposer(env, partition, config, ballot, this::onRefused);
+    }
+
+    public void prepare() {
+        proposer.prepare()
+                .onSuccess(promises -> onElected())
+                .onFailure(cause -> end("the election failed: " + cause.getMessage(), Rejected.NO_HINT));
+    }
+
+    private void onElected() {
+        if (phase != Phase.PREPARING) {
+            return;
+        }
+        phase = Phase.LEADING;
+        env.listener().onElected(partition, proposer.ballot(), proposer.config());
+        elected.tryComplete();
+        listener.onElected();
+    }
+
+    /** Succeeds once all running writes have ended, and a higher ballot has won. */
+    public Future<Void> renewBallot() {
+        return new BallotRenewal(this, ballots).renew(config());
+    }
+
+    /**
+     * Running tasks may need the watermark to finish, so it is exempt from a pause until they have. After that, the
+     * ballot may be a new one that no replica has promised yet.
+     */
+    public boolean mayStartTask(Bytes key) {
+        return phase == Phase.LEADING
+                || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY) && runningWork.hasTasks();
+    }
+
+    /** Stops starting tasks and confirmations, and calls back when the running ones have finished. */
+    void pause(Runnable whenIdle) {
+        if (phase == Phase.LEADING) {
+            phase = Phase.PAUSED;
+            runningWork.awaitIdle(whenIdle);
+        }
+    }
+
+    void resume() {
+        if (phase == Phase.PAUSED) {
+            phase = Phase.LEADING;
+            runningWork.stopWaiting();
+            listener.onResumed();
+        }
+    }
+
+    /** While this is true, {@link #ballot} may be a new ballot that no replica has promised yet. */
+    public boolean isPaused() {
+        return phase == Phase.PAUSED;
+    }
+
+    /** Switches to a new ballot. Responses to the former ballot are ignored from now on. */
+    Proposer replaceProposer(PartitionConfig config, Ballot ballot) {
+        proposer.end();
+        proposer = new Proposer(env, partition, config, ballot, this::onRefused);
+        listener.onNewBallot();
+        return proposer;
+    }
+
+    void onInterrupted() {
+        verified = false;
+        listener.onInterrupted();
+    }
+
+    /** Renews the ballot in the epoch of a newer config. */
+    public void reconfigure(PartitionConfig config) {
+        if (phase == Phase.ENDED || config.epoch() <= proposer.config().epoch()) {
+            return;
+        }
+        if (phase == Phase.PREPARING) {
+            resign("the replicas changed during the election");
+        } else if (phase == Phase.PAUSED) {
+            env.scheduler().schedule(settings().times().resendMillis(), () -> reconfigure(config));
+        } else {
+            // The old config may have lost its quorum. Steady reads would then keep every further renewal waiting.
+            new BallotRenewal(this, ballots)
+                    .renew(config)
+                    .onFailure(cause -> resign("the replicas changed, and " + cause.getMessage()));
+        }
+    }
+
+    /** Finishes the running tasks, resigns, and redirects waiting operations. No write gets an unknown outcome. */
+    public Future<Void> transferTo(int to) {
+        if (phase != Phase.LEADING) {
+            return Future.failedFuture(new ConsensusException("the leader is not active"));
+        }
+        Promise<Void> transferred = Promise.promise();
+        pause(() -> {
+            end("transferred to worker " + to, to);
+            transferred.tryComplete();
+        });
+        env.scheduler().schedule(settings().times().prepareTimeoutMillis(), () -> {
+            resume();
+            transferred.tryFail("running operations did not finish in time");
+        });
+        return transferred.future();
+    }
+
+    public void resign(String reason) {
+        end(reason, Rejected.NO_HINT);
+    }
+
+    private void onRefused(Ballot by) {
+        ballots.observe(by);
+        end("a replica has promised ballot " + by, by.worker());
+    }
+
+    private void end(String reason, int to) {
+        if (phase == Phase.ENDED) {
+            return;
+        }
+        phase = Phase.ENDED;
+        leaderHint = to;
+        proposer.end();
+        runningWork.stopWaiting();
+        listener.onEnded(reason);
+        elected.tryFail(new ConsensusException(reason));
+        ended.tryComplete(proposer.ballot());
+    }
+
+    /** Succeeds when a quorum has promised the first ballot, and fails if the election fails. */
+    public Future<Void> elected() {
+        return elected.future();
+    }
+
+    /** Completes with the last ballot when the leadership ends. */
+    public Future<Ballot> ended() {
+        return ended.future();
+    }
+
+    /** Bugs would otherwise pass for ordinary failures. Only bugs throw the JDK's own runtime exceptions. */
+    public void reportIfBug(Throwable cause) {
+        if (cause instanceof RuntimeException && cause.getClass().getName().startsWith("java.")) {
+            env.listener().onInternalError(partition, cause);
+        }
+    }
+
+    /** Returns the probable next leader, once this leadership has ended. */
+    public int leaderHint() {
+        return leaderHint;
+    }
+
+    public void markVerified() {
+        verified = true;
+        env.listener().onVerified(partition, proposer.ballot());
+    }
+
+    public boolean isVerified() {
+        return verified;
+    }
+
+    public boolean isLeading() {
+        return phase == Phase.LEADING || phase == Phase.PAUSED;
+    }
+
+    public boolean hasEnded() {
+        return phase == Phase.ENDED;
+    }
+
+    public Ballot ballot() {
+        return proposer.ballot();
+    }
+
+    public PartitionConfig config() {
+        return proposer.config();
+    }
+
+    public Proposer proposer() {
+        return proposer;
+    }
+
+    public int partition() {
+        return partition;
+    }
+
+    public RunningWork runningWork() {
+        return runningWork;
+    }
+
+    public ReplicaEnvironment env() {
+        return env;
+    }
+
+    public ConsensusSettings settings() {
+        return env.settings();
+    }
+
+    public long nowMillis() {
+        return env.scheduler().nowMillis();
+    }
+
+    public long wallClockMillis() {
+        return env.scheduler().wallClockMillis();
+    }
+
+    private enum Phase {
+        PREPARING,
+        LEADING,
+        /** Running tasks finish, but new tasks wait for a ballot renewal or a transfer. */
+        PAUSED,
+        ENDED
+    }
+}

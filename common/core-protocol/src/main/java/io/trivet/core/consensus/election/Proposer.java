@@ -1,0 +1,191 @@
+package io.trivet.core.consensus.election;
+
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Acts for one ballot: collects promises (Paxos phase one), sends requests and handles refusals. */
+public final class Proposer {
+    private static final ConsensusException REFUSED =
+            new ConsensusException("the replica refused the request, or the ballot is no longer in use");
+
+    private final ReplicaEnvironment env;
+    private final int partition;
+    private final PartitionConfig config;
+    private final Ballot ballot;
+    private final Quorum quorum;
+    private final Consumer<Ballot> onRefused;
+    private WorkerSet promised = WorkerSet.empty();
+    private WorkerSet preparing = WorkerSet.empty();
+    private boolean ended;
+
+    Proposer(ReplicaEnvironment env, int partition, PartitionConfig config, Ballot ballot, Consumer<Ballot> onRefused) {
+        this.env = env;
+        this.partition = partition;
+        this.config = config;
+        this.ballot = ballot;
+        this.quorum = Quorum.of(config);
+        this.onRefused = onRefused;
+    }
+
+    /**
+     * Collects promises from a quorum, and returns the ballot that each of its replicas had promised before. The local
+     * replica promises first, so that a worker never reuses a ballot after a restart.
+     */
+    Future<Map<Integer, Ballot>> prepare() {
+        Map<Integer, Ballot> previous = new TreeMap<>();
+        BooleanSupplier hasQuorum = () -> isQuorum(WorkerSet.copyOf(previous.keySet()));
+        Future<Void> local = env.hasAcceptor()
+                ? collectPromises(WorkerSet.of(env.self()), previous, () -> true)
+                : Future.succeededFuture();
+        return local.compose(done -> hasQuorum.getAsBoolean()
+                        ? Future.succeededFuture()
+                        : collectPromises(replicas().without(env.self()), previous, hasQuorum))
+                .map(done -> previous);
+    }
+
+    private Future<Void> collectPromises(WorkerSet targets, Map<Integer, Ballot> previous, BooleanSupplier isEnough) {
+        long timeoutMillis = env.settings().times().prepareTimeoutMillis();
+        return RetryingRequest.send(this, targets, prepareRequest(), timeoutMillis, (worker, response) -> {
+            previous.put(worker, ((ReplicaResponse.Promised) response).previous());
+            return isEnough.getAsBoolean();
+        });
+    }
+
+    /**
+     * Sends a request once. Fails if the replica refuses it, or if this proposer ends before the response arrives. A
+     * removed replica is never contacted, because a prepare would make it store rows again.
+     */
+    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        if (ended || !config.isReplica(worker)) {
+            return Future.failedFuture(REFUSED);
+        }
+        return env.client().send(worker, request).compose(response -> onResponse(worker, request, response));
+    }
+
+    /** Any successful response under this ballot counts as a promise. A confirmation may cover several partitions. */
+    Future<ReplicaResponse> onResponse(int worker, ReplicaRequest request, ReplicaResponse combined) {
+        ReplicaResponse response =
+                combined instanceof ReplicaResponse.Confirmed confirmed ? confirmed.forPartition(partition) : combined;
+        if (ended) {
+            return Future.failedFuture(REFUSED);
+        }
+        if (response instanceof ReplicaResponse.Refused refused) {
+            onRefusal(worker, request, refused.promised());
+            return Future.failedFuture(REFUSED);
+        }
+        if (response instanceof ReplicaResponse.WrongEpoch wrong) {
+            onWrongEpoch(worker, request, wrong);
+            return Future.failedFuture(REFUSED);
+        }
+        promised = promised.with(worker);
+        return Future.succeededFuture(response);
+    }
+
+    /**
+     * A higher promise ends this proposer. A lower promise means that the replica still needs our prepare.
+     *
+     * <p>An equal promise either belongs to another session, or comes from our own accept overtaking our prepare. It
+     * therefore ends only a proposer that is not elected yet (R6).
+     */
+    private void onRefusal(int worker, ReplicaRequest request, Ballot by) {
+        boolean taken = by.equals(ballot) && request instanceof ReplicaRequest.Prepare && !isElected();
+        if (by.isAbove(ballot) || taken) {
+            ended = true;
+            onRefused.accept(by);
+        } else if (by.isBelow(ballot)) {
+            prepareAgain(worker);
+        }
+    }
+
+    private void onWrongEpoch(int worker, ReplicaRequest request, ReplicaResponse.WrongEpoch wrong) {
+        int seen = wrong.newest().map(PartitionConfig::epoch).orElse(-1);
+        if (seen > config.epoch()) {
+            env.listener().onNewerConfig(partition, wrong.newest().orElseThrow());
+        } else if (!(request instanceof ReplicaRequest.Prepare)) {
+            prepareAgain(worker);
+        }
+    }
+
+    private void prepareAgain(int worker) {
+        if (preparing.contains(worker)) {
+            return;
+        }
+        preparing = preparing.with(worker);
+        send(worker, prepareRequest());
+        env.scheduler().schedule(env.settings().times().resendMillis(), () -> preparing = preparing.without(worker));
+    }
+
+    public ReplicaRequest.Prepare prepareRequest() {
+        return new ReplicaRequest.Prepare(partition, ballot, env.session(), config);
+    }
+
+    public ReplicaRequest.Read readRequest(Bytes key) {
+        return new ReplicaRequest.Read(partition, ballot, List.of(key));
+    }
+
+    public ReplicaRequest.Accept acceptRequest(Bytes key, Row row) {
+        return new ReplicaRequest.Accept(partition, ballot, List.of(new Row.Entry(key, row)));
+    }
+
+    public ReplicaRequest.Confirm confirmRequest() {
+        return new ReplicaRequest.Confirm(List.of(partitionBallot()));
+    }
+
+    ReplicaRequest.PartitionBallot partitionBallot() {
+        return new ReplicaRequest.PartitionBallot(partition, ballot);
+    }
+
+    /** Ignores all further responses. */
+    void end() {
+        ended = true;
+    }
+
+    public boolean hasEnded() {
+        return ended;
+    }
+
+    private boolean isElected() {
+        return quorum.isReachedBy(promised);
+    }
+
+    public WorkerSet promised() {
+        return promised;
+    }
+
+    public WorkerSet replicas() {
+        return config.replicas();
+    }
+
+    public boolean isQuorum(WorkerSet workers) {
+        return quorum.isReachedBy(workers);
+    }
+
+    public int partition() {
+        return partition;
+    }
+
+    public PartitionConfig config() {
+        return config;
+    }
+
+    public Ballot ballot() {
+        return ballot;
+    }
+
+    public ReplicaEnvironment env() {
+        return env;
+    }
+}

@@ -1,0 +1,130 @@
+package io.trivet.core.consensus.key;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.election.ConsensusException;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.election.Proposer;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.tracking.SentRows;
+import io.trivet.core.data.Row;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Optional;
+
+/**
+ * Paxos phase two: sends a new row to all replicas until a quorum has stored it. Replicas that have not stored the row
+ * by the next timer are recorded in {@link SentRows#missed}.
+ *
+ * <p>A round is never abandoned: either the row is chosen or the leadership ends. Otherwise the leader could use the
+ * same stamp for a different row (F6).
+ */
+final class AcceptRound {
+    private final Leadership leadership;
+    private final SentRows sent;
+    private final Proposer proposer;
+    private final KeyQueue queue;
+    private final Row row;
+    private final Promise<Void> chosen = Promise.promise();
+    private WorkerSet stored = WorkerSet.empty();
+    private Scheduler.Cancellable timer = () -> {};
+    private boolean storedLocally;
+    private boolean missesRecorded;
+    private boolean ended;
+    private int settlingRound;
+
+    AcceptRound(Leadership leadership, SentRows sent, KeyQueue queue, Row row) {
+        this.leadership = leadership;
+        this.sent = sent;
+        this.proposer = leadership.proposer();
+        this.queue = queue;
+        this.row = row;
+    }
+
+    Future<Void> start(String reason) {
+        leadership.env().listener().onProposed(proposer.partition(), queue.key(), row, reason);
+        sent.keys().add(queue.key());
+        settlingRound = sent.unsettled().onWriteStarted();
+        sent.observers().onSent(queue.key(), row);
+        sendToMissing(
+                leadership.env().resendMillis(proposer.replicas()),
+                leadership.nowMillis() + leadership.settings().times().quorumTimeoutMillis());
+        return chosen.future();
+    }
+
+    private void sendToMissing(long delayMillis, long deadlineMillis) {
+        ReplicaRequest accept = proposer.acceptRequest(queue.key(), row);
+        for (int i = 0; i < proposer.replicas().size(); i++) {
+            int worker = proposer.replicas().get(i);
+            if (!stored.contains(worker)) {
+                proposer.send(worker, accept)
+                        .onSuccess(response -> onAccepted(worker, (ReplicaResponse.Accepted) response));
+            }
+        }
+        timer = leadership.env().scheduler().schedule(delayMillis, () -> onTimer(delayMillis, deadlineMillis));
+    }
+
+    private void onTimer(long delayMillis, long deadlineMillis) {
+        if (isChosen()) {
+            recordMissedWrites();
+            end();
+        } else if (proposer.hasEnded()) {
+            end();
+            chosen.tryFail(new ConsensusException("the leadership ended before the row was chosen"));
+        } else if (leadership.nowMillis() >= deadlineMillis) {
+            leadership.resign("no quorum stored a write in time");
+        } else {
+            sendToMissing(
+                    Math.min(2 * delayMillis, leadership.settings().times().maxResendMillis()), deadlineMillis);
+        }
+    }
+
+    private void recordMissedWrites() {
+        missesRecorded = true;
+        for (int i = 0; i < proposer.replicas().size(); i++) {
+            int worker = proposer.replicas().get(i);
+            if (!stored.contains(worker)) {
+                sent.missed().add(worker, queue.key(), row.stamp());
+            }
+        }
+    }
+
+    private void onAccepted(int worker, ReplicaResponse.Accepted response) {
+        boolean storedNow = response.stored().get(0);
+        if (storedNow) {
+            stored = stored.with(worker);
+            if (missesRecorded) {
+                sent.missed().remove(worker, queue.key(), row.stamp());
+            }
+        }
+        if (worker == leadership.env().self()) {
+            storedLocally |= storedNow;
+            queue.chosenRow().onLocalAccept(row, storedNow);
+        }
+        if (!isChosen() && proposer.isQuorum(stored)) {
+            if (!queue.chosenRow().differsOnlyInIntent(row.state())) {
+                leadership.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
+            }
+            queue.chosenRow().learn(Optional.of(row), storedLocally);
+            sent.observers().onChosen(queue.key(), row);
+            chosen.tryComplete();
+        }
+        if (stored.size() == proposer.replicas().size()) {
+            // The timer would keep every row in memory long enough for the garbage collector to copy it.
+            timer.cancel();
+            end();
+        }
+    }
+
+    private void end() {
+        if (!ended) {
+            ended = true;
+            sent.unsettled().onWriteEnded(settlingRound);
+        }
+    }
+
+    private boolean isChosen() {
+        return chosen.future().succeeded();
+    }
+}

@@ -1,0 +1,162 @@
+package io.trivet.core.consensus.key;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepOutcome.Ended;
+import io.trivet.core.consensus.protocol.StepOutcome.Fate;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.data.TransactionStep.Decide;
+import io.trivet.core.data.TransactionStep.Resolve;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Ends the intents of one leader, so that no key stays blocked, whatever happens to a gateway.
+ *
+ * <p>It applies a committed transaction at once. It aborts a transaction whose intent has outlasted its patience, or
+ * blocks an older transaction. It repeats that work until the intent or the leadership ends.
+ */
+public final class IntentResolver {
+    private final Leadership leadership;
+    private final StepRunner here;
+    private final Map<Bytes, Resolution> resolutions = new HashMap<>();
+
+    /** Runs a step on a key of this leader. */
+    @FunctionalInterface
+    public interface StepRunner {
+        Future<OperationOutcome> run(Bytes key, TransactionStep step, long deadlineMillis);
+    }
+
+    public IntentResolver(Leadership leadership, StepRunner here) {
+        this.leadership = leadership;
+        this.here = here;
+    }
+
+    /** Call this whenever the leader has learned or chosen a row. */
+    void onKnown(Bytes key, Optional<Intent> intent) {
+        Resolution earlier = resolutions.isEmpty() ? null : resolutions.get(key);
+        if (earlier != null && intent.filter(earlier.intent::equals).isPresent()) {
+            return;
+        }
+        if (earlier != null) {
+            resolutions.remove(key).timer.cancel();
+        }
+        if (intent.isPresent()) {
+            Resolution resolution = new Resolution(key, intent.get());
+            resolutions.put(key, resolution);
+            resolution.begin();
+        }
+    }
+
+    /** Ends deadlocks: a transaction that holds intents waits only briefly for a younger one that can still abort. */
+    void onBlocked(Operation operation) {
+        boolean holdsIntents = operation.action() instanceof TransactionStep step && step.holdsIntents();
+        Resolution blocking = resolutions.get(operation.key());
+        if (holdsIntents && blocking != null && !operation.id().isAbove(blocking.intent.transaction())) {
+            blocking.hurry();
+        }
+    }
+
+    /** The work on one intent. A commit changes the intent, and so starts a new resolution. */
+    private final class Resolution {
+        private final Bytes key;
+        private final Intent intent;
+        private Scheduler.Cancellable timer = () -> {};
+        private final long beganMillis = leadership.nowMillis();
+        private boolean hurried;
+
+        Resolution(Bytes key, Intent intent) {
+            this.key = key;
+            this.intent = intent;
+        }
+
+        void begin() {
+            if (intent.isCommitted()) {
+                startSoon();
+                return;
+            }
+            timer = leadership.env().scheduler().schedule(intent.patienceMillis(), () -> {
+                leadership.env().listener().onIntentOverdue(leadership.partition());
+                startSoon();
+            });
+        }
+
+        /** Most intents end by themselves within this time, and an abort would waste their work. */
+        void hurry() {
+            if (!hurried) {
+                hurried = true;
+                timer.cancel();
+                long dueMillis = beganMillis + leadership.settings().times().blockedMillis();
+                timer = leadership
+                        .env()
+                        .scheduler()
+                        .schedule(Math.max(1, dueMillis - leadership.nowMillis()), this::startSoon);
+            }
+        }
+
+        /** The caller may be in the middle of a batch. */
+        private void startSoon() {
+            hurried = true;
+            leadership.env().scheduler().runAtEndOfTurn(this::run);
+        }
+
+        private void run() {
+            if (isCurrent()) {
+                (intent.isCommitted() ? applyEverywhere() : abort())
+                        .onFailure(leadership::reportIfBug)
+                        .onComplete(done -> {
+                            if (isCurrent()) {
+                                timer = leadership
+                                        .env()
+                                        .scheduler()
+                                        .schedule(leadership.settings().times().resendMillis(), this::run);
+                            }
+                        });
+            }
+        }
+
+        private boolean isCurrent() {
+            return resolutions.get(key) == this && !leadership.hasEnded();
+        }
+
+        /** The anchor comes last. Without the anchor's intent, the other keys would drop theirs (T6). */
+        private Future<Void> applyEverywhere() {
+            List<Future<StepOutcome>> others = intent.committed().stream()
+                    .map(other -> leadership.env().steps().send(other.key(), new Resolve(other.stamp(), true)))
+                    .toList();
+            return Future.join(others).compose(applied -> runHere(new Resolve(intent.stamp(), true)));
+        }
+
+        /** Only the anchor knows whether it is too late for an abort (T5). If so, its leader applies this intent. */
+        private Future<Void> abort() {
+            if (intent.anchor().isEmpty()) {
+                return runHere(Decide.abort(intent.stamp()));
+            }
+            Intent.Name anchor = intent.anchor().get();
+            return leadership
+                    .env()
+                    .steps()
+                    .send(anchor.key(), Decide.abort(anchor.stamp()))
+                    .compose(answer -> answer instanceof Ended ended && ended.fate() != Fate.COMMITTING
+                            ? runHere(new Resolve(intent.stamp(), false))
+                            : Future.succeededFuture());
+        }
+
+        private Future<Void> runHere(TransactionStep step) {
+            return here.run(
+                            key,
+                            step,
+                            leadership.nowMillis()
+                                    + leadership.settings().times().quorumTimeoutMillis())
+                    .mapEmpty();
+        }
+    }
+}

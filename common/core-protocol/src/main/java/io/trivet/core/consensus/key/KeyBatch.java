@@ -1,0 +1,129 @@
+package io.trivet.core.consensus.key;
+
+import io.trivet.core.consensus.apply.IntentApplier;
+import io.trivet.core.consensus.apply.WriteBatchApplier;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.sites.SharedKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes the waiting operations of one key that may run now, and applies them in memory.
+ *
+ * <p>The order lets nothing starve on a key that transactions claim all the time. First come the steps that end the
+ * key's intent, then the single operations, and last the oldest transaction.
+ */
+final class KeyBatch {
+    private final Leadership leadership;
+    private final AnsweredOperations answered;
+    private final WriteBatchApplier writes;
+    private final PurgeWatermark watermark;
+    private final ValueMemory memory;
+    private final List<PendingOperation> operations = new ArrayList<>();
+    private KeyState stateForReads;
+
+    KeyBatch(KeyContext context, Bytes key, ChosenRow before, PurgeWatermark watermark) {
+        this.leadership = context.leadership();
+        this.answered = context.answered();
+        Optional<SharedKey> shared = context.sharing().of(watermark).flatMap(sharing -> sharing.key(key));
+        long step = shared.isEmpty()
+                ? before.step()
+                : Math.max(before.step(), shared.get().firstStep());
+        this.writes = new WriteBatchApplier(
+                leadership.settings(),
+                leadership.wallClockMillis(),
+                leadership.ballot(),
+                step,
+                before.state(watermark),
+                watermark.fencingFloor());
+        shared.ifPresent(writes::share);
+        this.watermark = watermark;
+        this.memory = context.memory();
+        this.stateForReads = writes.state();
+    }
+
+    void takeFrom(Backlog waiting, int maxWrites) {
+        intent().ifPresent(intent -> apply(waiting.takeAll(operation -> !IntentApplier.blocks(intent, operation))));
+        if (intent().isPresent()) {
+            return;
+        }
+        writes.expireIfDue();
+        apply(waiting.take(Math.min(
+                maxWrites, LargeLockThrottle.maxOperations(writes.state().content()))));
+        stateForReads = writes.state();
+        while (waiting.hasClaims() && intent().isEmpty()) {
+            apply(List.of(waiting.takeOldestClaim()));
+        }
+    }
+
+    private void apply(List<PendingOperation> taken) {
+        for (PendingOperation pending : taken) {
+            if (pending.checkDeadline(leadership.nowMillis())) {
+                operations.add(pending);
+                if (!pending.isRead()) {
+                    pending.setOutcome(apply(pending.request()));
+                    respondIfRejected(pending);
+                }
+            }
+        }
+    }
+
+    private OperationOutcome apply(OperationRequest request) {
+        if (!(request.operation().action() instanceof TransactionStep step)) {
+            return writes.apply(request.operation(), request.mayBeDuplicate());
+        }
+        return hasNoRoomFor(step)
+                ? Rejected.because(Reason.OVERLOADED)
+                : new IntentApplier(writes, watermark.newestId(), answered::contains).apply(request.operation(), step);
+    }
+
+    /** An intent keeps its row in the cache. Some memory must remain to load the anchor that ends it. */
+    private boolean hasNoRoomFor(TransactionStep step) {
+        return step instanceof TransactionStep.WriteIntent
+                && intent().isEmpty()
+                && writes.state().variableBytes() + step.valueBytes() > KeyLearner.SMALL_VALUE_BYTES
+                && memory.isExceeded();
+    }
+
+    /** Only a rejection is answered at once. A decline depends on the batch, which may never be chosen (F5). */
+    private void respondIfRejected(PendingOperation pending) {
+        if (pending.outcome() instanceof Rejected rejected) {
+            pending.respond(rejected);
+        }
+    }
+
+    List<PendingOperation> operations() {
+        return operations;
+    }
+
+    /** Returns the intent that the key has after this batch. */
+    Optional<Intent> intent() {
+        return writes.state().intent();
+    }
+
+    /** Returns empty if the batch has changed nothing. */
+    Optional<Row> row() {
+        return writes.hasChanges() ? Optional.of(writes.toRow(answered::contains)) : Optional.empty();
+    }
+
+    /** Call this once the row is chosen. Reads see the state before the next intent. */
+    void respond(Row chosen) {
+        long newestIdMillis = chosen.state().newestId().timeMillis();
+        for (PendingOperation pending : operations) {
+            OperationOutcome outcome =
+                    pending.isRead() ? OperationOutcome.Found.of(chosen.stamp(), stateForReads) : pending.outcome();
+            pending.respond(outcome, newestIdMillis);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.trivet.core.consensus.key;
+
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.election.ReadConfirmation;
+import io.trivet.core.consensus.tracking.SentRows;
+import io.trivet.core.sites.SharingCache;
+
+/** The parts of a leader that all its {@link KeyQueue}s use. One reference to them keeps each cached key small. */
+public record KeyContext(
+        Leadership leadership,
+        ReadConfirmation confirmation,
+        SentRows sent,
+        IntentResolver intents,
+        AnsweredOperations answered,
+        SharingCache sharing,
+        LargeLockThrottle largeLocks,
+        ValueMemory memory) {}

@@ -1,0 +1,66 @@
+package io.trivet.core.consensus.key;
+
+import io.trivet.core.consensus.election.ConsensusException;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.election.RetryingRequest;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.tracking.SentKeyFilter;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.Optional;
+
+/** Makes the leader's own replica store the chosen row of a key. */
+final class LocalRepair {
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final Leadership leadership;
+    private final SentKeyFilter sentKeys;
+    private final KeyQueue queue;
+
+    LocalRepair(Leadership leadership, SentKeyFilter sentKeys, KeyQueue queue) {
+        this.leadership = leadership;
+        this.sentKeys = sentKeys;
+        this.queue = queue;
+    }
+
+    /** Must run as a task in the key's queue. */
+    Future<Void> run() {
+        return run(1);
+    }
+
+    private Future<Void> run(int attempt) {
+        if (queue.chosenRow().isStoredLocally()) {
+            return Future.succeededFuture();
+        }
+        if (attempt > MAX_ATTEMPTS) {
+            return Future.failedFuture(new ConsensusException("the local replica did not store the chosen row"));
+        }
+        return send(leadership.proposer().readRequest(queue.key()))
+                .compose(response -> reconcile(((ReplicaResponse.Rows) response).first()))
+                .compose(done -> run(attempt + 1));
+    }
+
+    private Future<Void> reconcile(Optional<Row> local) {
+        if (queue.chosenRow().isSameAs(local)) {
+            queue.chosenRow().markStoredLocally();
+            return Future.succeededFuture();
+        }
+        if (queue.chosenRow().isBelow(local)) {
+            return queue.overwriteOrphan();
+        }
+        Row row = queue.chosenRow().row().orElseThrow();
+        sentKeys.add(queue.key());
+        ReplicaRequest accept = leadership.proposer().acceptRequest(queue.key(), row);
+        return send(accept).map(response -> {
+            boolean stored = ((ReplicaResponse.Accepted) response).stored().get(0);
+            queue.chosenRow().onLocalAccept(row, stored);
+            return null;
+        });
+    }
+
+    private Future<ReplicaResponse> send(ReplicaRequest request) {
+        long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
+        return RetryingRequest.sendToOne(leadership.proposer(), leadership.env().self(), request, timeoutMillis);
+    }
+}

@@ -1,0 +1,12 @@
+package io.trivet.core.consensus.key;
+
+/** The memory that a lane has for the values of its keys. */
+public interface ValueMemory {
+    /** Reserves memory for a value while its key is being learned. */
+    boolean tryReserve(long bytes);
+
+    void release(long bytes);
+
+    /** Whether the keys in use alone exceed the limit. */
+    boolean isExceeded();
+}

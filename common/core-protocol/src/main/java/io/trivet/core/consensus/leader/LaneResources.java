@@ -1,0 +1,26 @@
+package io.trivet.core.consensus.leader;
+
+import io.trivet.core.consensus.cache.KeyCacheBudget;
+import io.trivet.core.consensus.election.ReadConfirmationBatcher;
+import io.trivet.core.consensus.key.LargeLockThrottle;
+import io.trivet.core.consensus.maintenance.ScanPacer;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+
+/** The batching, throttles and memory budget that all leaders of a lane use together. */
+public record LaneResources(
+        ReplicaEnvironment env,
+        ReadConfirmationBatcher confirmations,
+        ScanPacer scans,
+        KeyCacheBudget cacheBudget,
+        LargeLockThrottle largeLocks) {
+
+    public LaneResources(ReplicaEnvironment env) {
+        this(
+                env,
+                new ReadConfirmationBatcher(env),
+                new ScanPacer(
+                        env.scheduler(), env.settings().times().maintenance().scrubs()),
+                new KeyCacheBudget(env.settings().limits().cache()),
+                new LargeLockThrottle(env.scheduler()));
+    }
+}

@@ -1,0 +1,120 @@
+package io.trivet.core.consensus.maintenance;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.election.Proposer;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.tracking.SentRows;
+import io.trivet.core.sites.SharingCache;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import java.util.function.IntFunction;
+
+/**
+ * Schedules a leader's background work, one task at a time. In order of priority: {@link FailoverVerification},
+ * {@link JoiningReplicaSync}, {@link AntiEntropy}, and then {@link Settlement}, {@link ExpirySweep} and {@link Scrub}.
+ */
+public final class LeaderMaintenance {
+    private final Leadership leadership;
+    private final KeyCache cache;
+    private final ScanThrottle comparisons;
+    private final IntFunction<KeyRepair> repairs;
+    private final JoiningReplicaSync sync;
+    private final AntiEntropy antiEntropy;
+    private final Settlement settledRows;
+    private final ExpirySweep sweep;
+    private final Scrub scrub;
+    private int passes;
+    private int latestTimer;
+    private boolean running;
+    private boolean rerunRequested;
+
+    public LeaderMaintenance(
+            Leadership leadership, KeyCache cache, SentRows sent, SharingCache sharing, ScanPacer pacer) {
+        this.leadership = leadership;
+        this.cache = cache;
+        this.comparisons = pacer.comparisons();
+        this.repairs = worker -> new KeyRepair(leadership, cache, sent.keys(), worker);
+        this.sync = new JoiningReplicaSync(leadership, cache, sent.keys(), repairs, pacer.syncs());
+        this.antiEntropy = new AntiEntropy(leadership, cache, sent.missed(), repairs, comparisons);
+        this.settledRows = new Settlement(leadership, sent.unsettled());
+        this.sweep = new ExpirySweep(leadership, cache, sent.keys(), sharing);
+        this.scrub = new Scrub(leadership, repairs, pacer);
+    }
+
+    /** Starts the next pass without waiting for the interval. */
+    public void runSoon() {
+        if (running) {
+            rerunRequested = true;
+        } else {
+            schedulePass(1);
+        }
+    }
+
+    /** Replaces any pass that is already scheduled. */
+    private void schedulePass(long millis) {
+        int timer = ++latestTimer;
+        leadership.env().scheduler().schedule(millis, () -> {
+            if (timer == latestTimer && !leadership.hasEnded()) {
+                runPass();
+            }
+        });
+    }
+
+    private void runPass() {
+        running = true;
+        rerunRequested = false;
+        long intervalMillis = leadership.env().jittered(settings().intervalMillis());
+        // A failure needs no handling, because the next pass repeats the work.
+        runMostUrgentTask().onFailure(leadership::reportIfBug).onComplete(result -> {
+            running = false;
+            schedulePass(rerunRequested || result.succeeded() && isSyncReady() ? 1 : Math.max(1, intervalMillis));
+        });
+    }
+
+    private boolean isSyncReady() {
+        boolean maySync = leadership.isVerified() || !leadership.env().hasAcceptor();
+        return maySync && sync.isDue() && !leadership.isPaused();
+    }
+
+    private Future<Void> runMostUrgentTask() {
+        if (leadership.isPaused()) {
+            return Future.succeededFuture();
+        }
+        if (!leadership.isVerified() && leadership.env().hasAcceptor()) {
+            return new FailoverVerification(leadership, cache, comparisons).run();
+        }
+        if (sync.isDue()) {
+            return sync.run();
+        }
+        // A full cache can evict these keys only after they are stored locally (S4).
+        Future<Void> evictable = cache.isFull() ? cache.storeAllLocally() : Future.succeededFuture();
+        return evictable.compose(stored -> maintainReplicas());
+    }
+
+    private Future<Void> maintainReplicas() {
+        passes++;
+        Proposer proposer = leadership.proposer();
+        boolean settlingIsDue = settledRows.isDue();
+        return antiEntropy.run().compose(upToDate -> {
+            if (!leadership.env().hasAcceptor()) {
+                return repairFromMemory();
+            }
+            Future<Void> settled = settlingIsDue && upToDate ? settledRows.run(proposer) : Future.succeededFuture();
+            return settled.compose(done -> sweep.runIfDue()).compose(swept -> scrub.runIfDue());
+        });
+    }
+
+    /** A controller has no storage to compare. It repairs its cached row on one map voter per pass. */
+    private Future<Void> repairFromMemory() {
+        WorkerSet replicas = leadership.proposer().replicas();
+        KeyRepair repair = repairs.apply(replicas.get(passes % replicas.size()));
+        return repair.probe()
+                .compose(available -> FutureSequence.forEach(cache.all(), queue -> repair.repair(queue.key())));
+    }
+
+    private ConsensusSettings.Maintenance settings() {
+        return leadership.settings().times().maintenance();
+    }
+}

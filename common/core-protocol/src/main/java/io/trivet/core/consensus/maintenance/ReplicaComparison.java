@@ -1,0 +1,141 @@
+package io.trivet.core.consensus.maintenance;
+
+import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.election.Proposer;
+import io.trivet.core.consensus.election.RetryingRequest;
+import io.trivet.core.consensus.protocol.KeySelection;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Finds the keys for which some replicas do not all store the same stamp. It may also name keys that are equal.
+ *
+ * <p>The replicas can differ only in their unsettled keys, so the work follows the recent writes. If a replica cannot
+ * list these keys, the comparison goes through the whole partition in ranges. It lists only the ranges whose digests
+ * differ.
+ */
+final class ReplicaComparison {
+    /** A digest costs a replica much less for each row than a page of keys. */
+    private static final int PAGES_PER_RANGE = 4;
+
+    private final Leadership leadership;
+    private final ScanThrottle throttle;
+    private final Proposer proposer;
+    private final WorkerSet workers;
+    private final Function<Bytes, Future<Void>> onDifference;
+    private long scanMillis;
+
+    ReplicaComparison(
+            Leadership leadership,
+            ScanThrottle throttle,
+            Proposer proposer,
+            WorkerSet workers,
+            Function<Bytes, Future<Void>> onDifference) {
+        this.leadership = leadership;
+        this.throttle = throttle;
+        this.proposer = proposer;
+        this.workers = workers;
+        this.onDifference = onDifference;
+    }
+
+    /** Stops at the first failure. */
+    Future<Void> run() {
+        return FutureSequence.repeat(
+                Bytes.EMPTY,
+                from -> pages(new KeySelection.Unsettled(from))
+                        .compose(pages -> pages.contains(KeyPage.ALL_UNSETTLED) ? compareAll(from) : compare(pages)));
+    }
+
+    private Future<Optional<Bytes>> compareAll(Bytes from) {
+        return FutureSequence.repeat(from, this::compareRange).map(Optional.empty());
+    }
+
+    /** Compares one range of all rows, settled or not. Returns the start of the next range, if there is one. */
+    Future<Optional<Bytes>> compareRange(Bytes from) {
+        ReplicaRequest request =
+                new ReplicaRequest.Digest(proposer.partition(), proposer.ballot(), from, PAGES_PER_RANGE * pageSize());
+        return askAll(request, ReplicaResponse.RangeDigest.class).compose(digests -> {
+            Optional<Bytes> last =
+                    digests.stream().flatMap(digest -> digest.last().stream()).min(Bytes::compareTo);
+            Future<Void> compared =
+                    digests.stream().distinct().count() == 1 ? Future.succeededFuture() : compareKeys(from, last);
+            return compared.map(last.map(Bytes::successor));
+        });
+    }
+
+    private Future<Void> compareKeys(Bytes first, Optional<Bytes> last) {
+        return FutureSequence.repeat(
+                first,
+                from -> pages(new KeySelection.All(from))
+                        .compose(this::compare)
+                        .map(next -> next.filter(key -> last.isEmpty() || key.compareTo(last.get()) <= 0)));
+    }
+
+    private Future<List<KeyPage>> pages(KeySelection selection) {
+        return askAll(
+                new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), selection, pageSize()),
+                KeyPage.class);
+    }
+
+    private <T> Future<List<T>> askAll(ReplicaRequest request, Class<T> type) {
+        long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
+        List<T> responses = new ArrayList<>();
+        Supplier<Future<Void>> scan = () -> {
+            long startMillis = leadership.nowMillis();
+            return RetryingRequest.sendBulk(proposer, workers, workers, request, timeoutMillis, (worker, response) -> {
+                        responses.add(type.cast(response));
+                        return responses.size() == workers.size();
+                    })
+                    .onComplete(result -> scanMillis += leadership.nowMillis() - startMillis);
+        };
+        return throttle.submit(proposer::hasEnded, !leadership.isVerified(), scan)
+                .map(responses);
+    }
+
+    /** Compares the pages as far as all of them reach. Returns the key at which the next pages start. */
+    private Future<Optional<Bytes>> compare(List<KeyPage> pages) {
+        Optional<Bytes> last = pages.stream()
+                .filter(KeyPage::hasMore)
+                .map(page -> page.last().key())
+                .min(Bytes::compareTo);
+        return FutureSequence.forEachInBatches(differingKeys(pages, last), onDifference)
+                .map(last.map(Bytes::successor));
+    }
+
+    private static List<Bytes> differingKeys(List<KeyPage> pages, Optional<Bytes> last) {
+        Map<Bytes, List<RowStamp>> stored = new TreeMap<>();
+        for (KeyPage page : pages) {
+            for (ReplicaResponse.RowSummary row : page.keys()) {
+                if (last.isEmpty() || row.key().compareTo(last.get()) <= 0) {
+                    stored.computeIfAbsent(row.key(), key -> new ArrayList<>(pages.size()))
+                            .add(row.stamp());
+                }
+            }
+        }
+        stored.values().removeIf(stamps -> Collections.frequency(stamps, stamps.get(0)) == pages.size());
+        return List.copyOf(stored.keySet());
+    }
+
+    private int pageSize() {
+        return leadership.settings().limits().pageSize();
+    }
+
+    /** Returns the time spent on the replicas' answers, without the time spent waiting for the throttle. */
+    long scanMillis() {
+        return scanMillis;
+    }
+}

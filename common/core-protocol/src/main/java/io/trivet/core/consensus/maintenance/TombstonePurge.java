@@ -1,0 +1,187 @@
+package io.trivet.core.consensus.maintenance;
+
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.ConsensusException;
+import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.election.Proposer;
+import io.trivet.core.consensus.election.RetryingRequest;
+import io.trivet.core.consensus.key.ChosenRow;
+import io.trivet.core.consensus.key.KeyQueue;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.tracking.SentKeyFilter;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sites.SharingCache;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Removes one tombstone from every replica, in a way that cannot bring the deleted value back.
+ *
+ * <ol>
+ *   <li>Check that any delayed write of the key has a lower ballot than the leader's.
+ *   <li>Check that every replica has promised the leader's ballot and stores exactly this tombstone.
+ *   <li>Raise the {@link PurgeWatermark} to cover the tombstone.
+ *   <li>Tell all replicas to remove the tombstone. If one misses the request, it keeps a harmless orphan.
+ * </ol>
+ */
+final class TombstonePurge {
+    private final Leadership leadership;
+    private final KeyCache cache;
+    private final SentKeyFilter sentKeys;
+    private final SharingCache sharingCache;
+    private final Proposer proposer;
+    private final KeyQueue queue;
+    private final ChosenRow chosenRow;
+    private final RowStamp stamp;
+
+    TombstonePurge(
+            Leadership leadership,
+            KeyCache cache,
+            SentKeyFilter sentKeys,
+            SharingCache sharingCache,
+            Bytes key,
+            RowStamp stamp) {
+        this.leadership = leadership;
+        this.cache = cache;
+        this.sentKeys = sentKeys;
+        this.sharingCache = sharingCache;
+        this.proposer = leadership.proposer();
+        this.queue = cache.get(key);
+        this.chosenRow = queue.chosenRow();
+        this.stamp = stamp;
+    }
+
+    static boolean isOldEnough(Leadership leadership, ReplicaResponse.RowSummary tombstone) {
+        return tombstone.dueAt() + graceMillis(leadership) <= leadership.wallClockMillis();
+    }
+
+    static long graceMillis(Leadership leadership) {
+        return leadership.settings().times().retention().purgeGraceMillis();
+    }
+
+    Future<Void> run() {
+        return queue.enqueue(() -> queue.ensureKnown()
+                .compose(known ->
+                        isStillPurgeable() ? cache.watermark() : postpone("the row or ballot does not allow it"))
+                .compose(watermark ->
+                        isNeededBySites(watermark) ? postpone("other sites may lack it") : readAllReplicas(true))
+                .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
+                .compose(raised -> purge()));
+    }
+
+    private boolean isStillPurgeable() {
+        boolean same = chosenRow
+                .row()
+                .filter(row -> row.isTombstone() && row.stamp().equals(stamp) && !hasIdFromTheFuture(row))
+                .isPresent();
+        return same && !proposer.hasEnded() && isAllowed(leadership.ballot(), sentKeys, queue.key(), stamp);
+    }
+
+    private boolean isNeededBySites(PurgeWatermark watermark) {
+        Row tombstone = chosenRow.row().orElseThrow();
+        Optional<SharedKey> shared = sharingCache.of(watermark).flatMap(sharing -> sharing.key(queue.key()));
+        // A site that has become the home must remove the expired version that it has hidden.
+        if (shared.flatMap(key -> key.expire(tombstone.state(), leadership.wallClockMillis()))
+                .isPresent()) {
+            queue.expire();
+        }
+        return shared.filter(key -> !key.mayPurge(tombstone)).isPresent();
+    }
+
+    /** All new keys of the partition would inherit such an id, and reject correct ids as too old. */
+    private boolean hasIdFromTheFuture(Row tombstone) {
+        return tombstone.state().newestId().timeMillis() > leadership.wallClockMillis();
+    }
+
+    private static <T> Future<T> postpone(String reason) {
+        return Future.failedFuture(new ConsensusException(reason));
+    }
+
+    private Future<Void> readAllReplicas(boolean mayPush) {
+        Map<Integer, Optional<Row>> responses = new TreeMap<>();
+        ReplicaRequest read = proposer.readRequest(queue.key());
+        long timeoutMillis = leadership.env().probeTimeoutMillis();
+        return RetryingRequest.send(proposer, proposer.replicas(), read, timeoutMillis, (worker, response) -> {
+                    responses.put(worker, ((ReplicaResponse.Rows) response).first());
+                    return isEnough(leadership, WorkerSet.copyOf(responses.keySet()));
+                })
+                .compose(all -> requireTombstoneEverywhere(responses, mayPush));
+    }
+
+    /** A quorum is not enough: a replica that missed the tombstone could bring the deleted value back. */
+    static boolean isEnough(Leadership leadership, WorkerSet answered) {
+        return answered.containsAll(leadership.proposer().replicas());
+    }
+
+    /**
+     * A purge needs a ballot above the tombstone's, under which no row of the key was sent. Otherwise a delayed accept
+     * could bring the key back (F12).
+     */
+    static boolean isAllowed(Ballot ballot, SentKeyFilter sentKeys, Bytes key, RowStamp tombstone) {
+        boolean above = tombstone.ballot().isBelow(ballot);
+        boolean clean = !sentKeys.mayContain(key);
+        return above && clean;
+    }
+
+    /** Sends the tombstone to replicas that lack it, and then reads all replicas again. */
+    private Future<Void> requireTombstoneEverywhere(Map<Integer, Optional<Row>> responses, boolean mayPush) {
+        WorkerSet lagging = WorkerSet.empty();
+        for (Map.Entry<Integer, Optional<Row>> response : responses.entrySet()) {
+            Optional<RowStamp> stored = response.getValue().map(Row::stamp);
+            if (stored.isPresent() && stored.get().isAbove(stamp)) {
+                return postpone("a replica has a newer row than the tombstone");
+            }
+            if (!stored.equals(Optional.of(stamp))) {
+                lagging = lagging.with(response.getKey());
+            }
+        }
+        if (lagging.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return mayPush
+                ? pushTombstone(lagging).compose(done -> readAllReplicas(false))
+                : postpone("a replica did not store the tombstone");
+    }
+
+    private Future<Void> pushTombstone(WorkerSet workers) {
+        ReplicaRequest accept =
+                proposer.acceptRequest(queue.key(), chosenRow.row().orElseThrow());
+        long timeoutMillis = leadership.env().probeTimeoutMillis();
+        return RetryingRequest.sendUntil(
+                proposer, workers, accept, timeoutMillis, answered -> answered.containsAll(workers));
+    }
+
+    private Future<Void> raiseWatermark(Row tombstone) {
+        // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
+        return cache.raiseWatermark(watermark -> sharingCache
+                .of(watermark)
+                .map(sharing -> sharing.covering(watermark, queue.key(), tombstone))
+                .orElseGet(() -> watermark.covering(tombstone)));
+    }
+
+    private Future<Void> purge() {
+        if (proposer.hasEnded()) {
+            return postpone("the leadership has ended");
+        }
+        Row tombstone = chosenRow.row().orElseThrow();
+        leadership.env().listener().onPurge(proposer.partition(), proposer.ballot(), queue.key(), tombstone);
+        chosenRow.onPurged();
+        ReplicaRequest purge = new ReplicaRequest.Purge(proposer.partition(), proposer.ballot(), queue.key(), stamp);
+        proposer.replicas().stream()
+                .forEach(worker -> proposer.send(worker, purge).onSuccess(response -> {
+                    if (worker == leadership.env().self()) {
+                        chosenRow.onPurgedLocally();
+                    }
+                }));
+        return Future.succeededFuture();
+    }
+}

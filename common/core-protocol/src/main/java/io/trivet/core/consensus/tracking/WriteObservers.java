@@ -1,0 +1,66 @@
+package io.trivet.core.consensus.tracking;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The observers of a leader's writes. The leader removes all of them when another leader may have written. So an
+ * observer that is still here has seen every change since it was added.
+ */
+public final class WriteObservers {
+    /** Never modified, so that an observer can remove itself during a call. */
+    private List<Observer> observers = List.of();
+
+    /** Sees each row before and after its replication, and may delay it. */
+    public interface Observer {
+        /** The key's next row is not sent before the future succeeds. The observer must limit that time. */
+        Optional<Future<Void>> holdOn(Bytes key, Row row);
+
+        void onSent(Bytes key, Row row);
+
+        void onChosen(Bytes key, Row row);
+    }
+
+    public void add(Observer observer) {
+        observers = Stream.concat(observers.stream(), Stream.of(observer)).toList();
+    }
+
+    public void remove(Observer observer) {
+        observers = observers.stream().filter(other -> other != observer).toList();
+    }
+
+    public boolean contains(Observer observer) {
+        return observers.contains(observer);
+    }
+
+    public void clear() {
+        observers = List.of();
+    }
+
+    /** A write waits for one observer only, so that their delays cannot add up. */
+    public Optional<Future<Void>> holdOn(Bytes key, Row row) {
+        for (Observer observer : observers) {
+            Optional<Future<Void>> hold = observer.holdOn(key, row);
+            if (hold.isPresent()) {
+                return hold;
+            }
+        }
+        return Optional.empty();
+    }
+
+    public void onSent(Bytes key, Row row) {
+        for (Observer observer : observers) {
+            observer.onSent(key, row);
+        }
+    }
+
+    public void onChosen(Bytes key, Row row) {
+        for (Observer observer : observers) {
+            observer.onChosen(key, row);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * What a leader records about the rows that it sends. {@link SentRows} holds the four records.
+ *
+ * <ol>
+ *   <li>Before a row is sent, {@link WriteObservers} may delay it. Backups and linked sites observe writes.
+ *   <li>{@link SentKeyFilter} records its key, because no purge of that key may run under the same ballot.
+ *   <li>{@link UnsettledWrites} counts the write until each replica has stored the row or has missed it.
+ *   <li>{@link MissedWrites} records the replicas that did not answer in time, so that they are repaired later.
+ * </ol>
+ */
+package io.trivet.core.consensus.tracking;

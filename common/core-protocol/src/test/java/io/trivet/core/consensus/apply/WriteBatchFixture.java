@@ -1,0 +1,105 @@
+package io.trivet.core.consensus.apply;
+
+import static io.trivet.core.consensus.replica.ConsensusFixtures.WALL_CLOCK;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.replica.ConsensusFixtures;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.sites.SharedKey;
+import java.util.Optional;
+
+/** Runs successive write batches on one key. */
+final class WriteBatchFixture {
+    static final Ballot BALLOT = Ballot.of(1, 2, 3);
+    static final Operation.Action DELETE = new Operation.Action.Delete();
+
+    private KeyState state = KeyState.absent(0, OperationId.NONE);
+    private long step;
+    private long wallClockMillis = WALL_CLOCK;
+    private long ids;
+    private Optional<SharedKey> shared = Optional.empty();
+    private WriteBatchApplier batch = begin();
+
+    private WriteBatchApplier begin() {
+        WriteBatchApplier next =
+                new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClockMillis, BALLOT, step, state, 0);
+        shared.ifPresent(next::share);
+        return next;
+    }
+
+    void share(SharedKey rules) {
+        shared = Optional.of(rules);
+        batch.share(rules);
+    }
+
+    /** Makes the key absent, in a partition with this purge watermark. */
+    WriteBatchFixture withWatermark(OperationId watermark, long fencingNumber) {
+        state = KeyState.absent(fencingNumber, watermark);
+        batch = begin();
+        return this;
+    }
+
+    /** Treats the current batch as chosen, advances the clock and starts the next batch. */
+    Row chosen(long millis) {
+        Row row = row();
+        state = row.state();
+        step = row.stamp().step();
+        wallClockMillis += millis;
+        batch = begin();
+        return row;
+    }
+
+    Row row() {
+        return batch.toRow(recorded -> false);
+    }
+
+    void expireIfDue() {
+        batch.expireIfDue();
+    }
+
+    boolean changed() {
+        return batch.hasChanges();
+    }
+
+    OperationOutcome send(Operation operation, boolean mayBeDuplicate) {
+        return batch.apply(operation, mayBeDuplicate);
+    }
+
+    WriteReply apply(Operation.Action action) {
+        return apply(action, Precondition.NONE);
+    }
+
+    WriteReply apply(Operation.Action action, Precondition condition) {
+        return reply(send(operation(++ids, action, condition), false));
+    }
+
+    /** Creates an operation whose id is {@code millis} after the start of the test. */
+    static Operation operation(long millis, Operation.Action action, Precondition condition) {
+        return ConsensusFixtures.operation(ConsensusFixtures.id(millis), "k", action, condition);
+    }
+
+    static WriteReply reply(OperationOutcome outcome) {
+        return ((OperationOutcome.Done) outcome).reply();
+    }
+
+    static Operation.Action put(String value) {
+        return new Operation.Action.Put(Bytes.utf8(value), "text/x", Operation.Action.NO_TTL);
+    }
+
+    static KeyState.Content value(String value) {
+        return new KeyState.Content.Value(Bytes.utf8(value), "text/x");
+    }
+
+    static RowStamp etag(long step) {
+        return new RowStamp(BALLOT, step);
+    }
+}
