@@ -36,7 +36,7 @@ abstract class BackupFileCommand {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "text (default) or json.")
-    private SharedOptions.Format format;
+    private ClusterOptions.Format format;
 
     @ParentCommand
     private ClientCommand parent;
@@ -45,7 +45,7 @@ abstract class BackupFileCommand {
     abstract int execute(StandardStreams streams);
 
     final boolean json() {
-        return format == null ? parent.shared.json() : format == SharedOptions.Format.JSON;
+        return format == null ? parent.shared.json() : format == ClusterOptions.Format.JSON;
     }
 
     final BackupSource open() {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
         abbreviateSynopsis = true)
 abstract class ClientCommand {
     @Mixin
-    SharedOptions shared;
+    ClusterOptions shared;
 
     StandardStreams streams;
     TrivetClientOptions options;

@@ -81,7 +81,7 @@ public final class TrivetCli {
         try {
             requireUtf8(arguments);
             CommandLine parser = parse(CommandSyntax.withCommandFirst(
-                    arguments.isEmpty() ? List.of("--help") : arguments, commands.keySet(), SharedOptions::find));
+                    arguments.isEmpty() ? List.of("--help") : arguments, commands.keySet(), ClusterOptions::find));
             if (CommandLine.printHelpIfRequested(parser.getParseResult())) {
                 return 0;
             }
@@ -131,7 +131,7 @@ public final class TrivetCli {
         List<String> rest = arguments.subList(command == null ? 0 : 1, arguments.size());
         if (command != null && !parser.getSubcommands().isEmpty()) {
             // Otherwise "sites --url URL leave" would give the URL to "sites", and the default cluster would leave.
-            rest = CommandSyntax.withCommandFirst(rest, parser.getSubcommands().keySet(), SharedOptions::find);
+            rest = CommandSyntax.withCommandFirst(rest, parser.getSubcommands().keySet(), ClusterOptions::find);
         }
         CommandSyntax.withHelpOption(parser)
                 .setExpandAtFiles(false)

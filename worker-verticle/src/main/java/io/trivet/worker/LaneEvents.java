@@ -6,7 +6,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.worker.store.StoreException;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,26 +18,26 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs and counts the events of a lane, and forwards chosen rows to its {@link ChangeFeed}. */
+/** Logs and counts the events of a lane, and forwards chosen rows to its {@link WatchFeed}. */
 final class LaneEvents implements ConsensusListener {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
     private final Consumer<StoreException> fatalErrorHandler;
     private final Counters counters;
-    private final ChangeFeed changeFeed;
+    private final WatchFeed watchFeed;
     private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
     private final Set<Integer> led = new HashSet<>();
     private Optional<ClusterMap> map = Optional.empty();
     private String lastProblem = "";
 
-    LaneEvents(Counters counters, ChangeFeed changeFeed, Consumer<StoreException> fatalErrorHandler) {
+    LaneEvents(Counters counters, WatchFeed watchFeed, Consumer<StoreException> fatalErrorHandler) {
         this.counters = counters;
-        this.changeFeed = changeFeed;
+        this.watchFeed = watchFeed;
         this.fatalErrorHandler = fatalErrorHandler;
     }
 
-    ChangeFeed changeFeed() {
-        return changeFeed;
+    WatchFeed watchFeed() {
+        return watchFeed;
     }
 
     Map<Integer, Integer> syncedEpochs() {
@@ -94,7 +94,7 @@ final class LaneEvents implements ConsensusListener {
     public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
         led.remove(partition);
         syncedEpochs.remove(partition);
-        changeFeed.onLeadershipEnded(partition);
+        watchFeed.onLeadershipEnded(partition);
         LOG.debug("Stopped leading partition {}: {}", partition, reason);
     }
 
@@ -106,17 +106,17 @@ final class LaneEvents implements ConsensusListener {
     @Override
     public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
         counters.rowsCommitted().increment();
-        changeFeed.onChosen(partition, key, row);
+        watchFeed.onChosen(partition, key, row);
     }
 
     @Override
     public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
-        changeFeed.onBallotRenewed(partition, to, kept);
+        watchFeed.onBallotRenewed(partition, to, kept);
     }
 
     @Override
     public void onVerified(int partition, Ballot ballot) {
-        changeFeed.onVerified(partition);
+        watchFeed.onVerified(partition);
     }
 
     @Override

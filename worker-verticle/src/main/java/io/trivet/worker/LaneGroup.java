@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.server.GatewayServer;
 import io.trivet.transport.message.EventBusAddresses;
@@ -68,7 +68,7 @@ final class LaneGroup {
                         settings.tuning(),
                         new LaneEvents(
                                 counters,
-                                new ChangeFeed(laneScheduler, settings.watchLimits()),
+                                new WatchFeed(laneScheduler, settings.watchLimits()),
                                 failure -> gateway.runOnMainLoop(() -> fatalErrorHandler.accept(failure)))),
                 status -> gateway.runOnMainLoop(() -> updateLane(state, index, status)),
                 beforeStop);

@@ -10,7 +10,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.message.RpcResponse.KeyPage;

@@ -1,6 +1,6 @@
 package io.trivet.worker;
 
-import io.trivet.core.backup.LaneBackups;
+import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -12,9 +12,9 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
-import io.trivet.core.link.LaneFeeds;
+import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -29,18 +29,18 @@ import java.util.UUID;
 final class LaneRpcHandler implements RpcHandler {
     private final Lane lane;
     private final LaneKeyListing keyListing;
-    private final ChangeFeed changeFeed;
-    private final LaneBackups backups;
-    private final LaneFeeds feeds;
+    private final WatchFeed watchFeed;
+    private final BackupRequestHandler backups;
+    private final LinkRequestHandler linkRequests;
     private final LargeValueSizes valueSizes = new LargeValueSizes();
     private final Map<UUID, DatabaseLineage> seenLineages = new HashMap<>();
 
-    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, ChangeFeed changeFeed, LaneBackups backups) {
+    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, WatchFeed watchFeed, BackupRequestHandler backups) {
         this.lane = lane;
         this.keyListing = keyListing;
-        this.changeFeed = changeFeed;
+        this.watchFeed = watchFeed;
         this.backups = backups;
-        this.feeds = new LaneFeeds(lane::replicas, LinkSettings.DEFAULTS);
+        this.linkRequests = new LinkRequestHandler(lane::replicas, LinkSettings.DEFAULTS);
     }
 
     @Override
@@ -60,11 +60,11 @@ final class LaneRpcHandler implements RpcHandler {
         } else if (request instanceof RpcRequest.TransferLeadership transfer) {
             return transferLeadership(transfer.partition(), transfer.targetWorker());
         } else if (request instanceof RpcRequest.PollChanges watch) {
-            return changeFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
+            return watchFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
         } else if (request instanceof RpcRequest.Backup backup) {
             return backups.handle(backup.request()).map(RpcResponse.BackupPart::new);
-        } else if (request instanceof RpcRequest.Feed feed) {
-            return feeds.handle(feed.request()).map(RpcResponse.FeedPart::new);
+        } else if (request instanceof RpcRequest.Link link) {
+            return linkRequests.handle(link.request()).map(RpcResponse.LinkPage::new);
         } else if (request instanceof RpcRequest.Ping) {
             return Future.succeededFuture(new RpcResponse.Ok());
         }

@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.backup.LaneBackups;
+import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
 import io.trivet.membership.ClusterMembership;
@@ -63,9 +63,9 @@ final class LaneVerticle extends VerticleBase {
         handler = new LaneRpcHandler(
                 lane,
                 new LaneKeyListing(lane, scheduler),
-                environment.events().changeFeed(),
-                new LaneBackups(scheduler, lane::replicas, LaneBackups.DEFAULT_NOTED_BYTES));
-        environment.events().changeFeed().attach(lane::replicas);
+                environment.events().watchFeed(),
+                new BackupRequestHandler(scheduler, lane::replicas, BackupRequestHandler.DEFAULT_OUTDATED_BYTES));
+        environment.events().watchFeed().attach(lane::replicas);
         RpcEndpoint endpoint = membership.openEndpoint(
                 EventBusAddresses.laneEndpoint(index), context, scheduler, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);

@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HostPort;
@@ -30,7 +30,7 @@ record WorkerSettings(
         StoreSettings store,
         int lanes,
         LaneEnvironment.Tuning tuning,
-        ChangeFeed.Limits watchLimits,
+        WatchFeed.Limits watchLimits,
         Optional<Path> postgresDisk) {
     private static final long RECONNECT_MILLIS = 250;
     private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
@@ -156,7 +156,7 @@ record WorkerSettings(
                         RECONNECT_MILLIS,
                         RESPONSE_TIMEOUT_MILLIS,
                         consensus(configuration)),
-                new ChangeFeed.Limits(
+                new WatchFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),

@@ -16,7 +16,7 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.worker.store.StoreException;
 import java.util.ArrayList;
@@ -34,8 +34,8 @@ final class LaneEventsTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
-    private final ChangeFeed changeFeed = new ChangeFeed(new ForbiddenScheduler(), ChangeFeed.Limits.DEFAULTS);
-    private final LaneEvents events = new LaneEvents(counters, changeFeed, stopped::add);
+    private final WatchFeed watchFeed = new WatchFeed(new ForbiddenScheduler(), WatchFeed.Limits.DEFAULTS);
+    private final LaneEvents events = new LaneEvents(counters, watchFeed, stopped::add);
 
     @BeforeEach
     void captureLog() {
@@ -135,6 +135,6 @@ final class LaneEventsTest {
         events.onChosen(
                 3, BALLOT, Bytes.utf8("k"), new Row(new RowStamp(BALLOT, 1), KeyState.absent(0, OperationId.NONE)));
         events.onLeadershipEnded(3, BALLOT, "a test");
-        assertEquals(0, changeFeed.watchedPartitions());
+        assertEquals(0, watchFeed.watchedPartitions());
     }
 }

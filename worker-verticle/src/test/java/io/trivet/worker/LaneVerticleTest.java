@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.AdminCommandHandler;
@@ -70,7 +70,7 @@ class LaneVerticleTest {
                             settings.tuning(),
                             new LaneEvents(
                                     new LaneEvents.Counters(),
-                                    new ChangeFeed(scheduler, settings.watchLimits()),
+                                    new WatchFeed(scheduler, settings.watchLimits()),
                                     failure -> {})),
                     report -> {},
                     () -> {

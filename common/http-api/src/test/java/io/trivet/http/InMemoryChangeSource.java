@@ -9,7 +9,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
-import io.trivet.core.watch.ChangeSource;
+import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.core.watch.WatchPosition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reports in-memory changes as the single leader of all partitions. Runs on the caller's event loop. */
-final class InMemoryChangeSource implements ChangeSource {
+final class InMemoryChangeSource implements WatchFeedClient {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final int MAX_VALUE_BYTES = 64 << 10;
 

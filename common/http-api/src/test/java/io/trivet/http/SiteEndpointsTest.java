@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.link.FeedCursor;
 import io.trivet.core.link.LinkCodec;
-import io.trivet.core.link.PullSource;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.link.PullCursor;
+import io.trivet.core.link.PullResponder;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +67,7 @@ class SiteEndpointsTest {
     @Test
     void existingKeysAreSharedOnlyOnRequest() {
         SERVER.put("/v1/kv/small", "1").is(201);
-        SERVER.put("/v1/kv/large", "1".repeat(SharedKey.MAX_BYTES_WITHOUT_HOME + 1))
+        SERVER.put("/v1/kv/large", "1".repeat(SharedKeyRules.MAX_BYTES_WITHOUT_HOME + 1))
                 .is(201);
         String keep = "?site=eu&keep_keys=true";
 
@@ -108,8 +108,8 @@ class SiteEndpointsTest {
     @Test
     void refusesAPullWithFarMoreCursorsThanPartitions() {
         SiteId site = new SiteId("us", 1);
-        PullSource.Request pull =
-                new PullSource.Request(1, 0, site, "other", site, Collections.nCopies(50_000, FeedCursor.START));
+        PullResponder.Request pull =
+                new PullResponder.Request(1, 0, site, "other", site, Collections.nCopies(50_000, PullCursor.START));
         byte[] body = SiteCodec.encode(pull, LinkCodec::writePull).array();
 
         try (RawHttpClient client = SERVER.connect()) {

@@ -33,9 +33,9 @@ public final class Doctor {
     private final NodeList nodeList;
     private final ClusterInfo cluster;
     private final LinkProbe probe;
-    private final SharedServerWarning sharedServer;
-    private final SharedResult<NodeFacts> facts;
-    private final SharedResult<JsonObject> diagnosis;
+    private final SameServerWarning sharedServer;
+    private final CachedResult<NodeFacts> facts;
+    private final CachedResult<JsonObject> diagnosis;
     private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
     private Supplier<Future<JsonObject>> sites = () -> Future.failedFuture("the node is starting");
 
@@ -51,9 +51,9 @@ public final class Doctor {
         this.nodeList = nodeList;
         this.cluster = cluster;
         this.probe = new LinkProbe(endpoint, scheduler, isRelayed);
-        this.sharedServer = new SharedServerWarning(this, scheduler, nodeList, cluster);
-        this.facts = new SharedResult<>(scheduler, this::measure);
-        this.diagnosis = new SharedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
+        this.sharedServer = new SameServerWarning(this, scheduler, nodeList, cluster);
+        this.facts = new CachedResult<>(scheduler, this::measure);
+        this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
     }
 
     /** @param query describes a worker's PostgreSQL server, and completes within a second */

@@ -3,13 +3,13 @@ package io.trivet.server;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
-import io.trivet.core.link.FeedTransport;
+import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.LinkRequestClient;
+import io.trivet.core.link.PullPage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
-import io.trivet.core.watch.ChangeSource;
+import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
@@ -20,11 +20,11 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Calls the partitions' leaders by RPC, on behalf of this node's watchers, backups and links. */
-final class RpcLeaderClient implements ChangeSource, BackupTransport, FeedTransport {
-    private static final long FEED_TIMEOUT_MILLIS = 2_000;
+final class RpcLeaderClient implements WatchFeedClient, BackupTransport, LinkRequestClient {
+    private static final long LINK_TIMEOUT_MILLIS = 2_000;
 
     /** The leader may renew its ballot, and then confirms it. */
-    private static final int FEED_ROUND_TRIPS = 3;
+    private static final int LINK_ROUND_TRIPS = 3;
 
     private final RpcEndpoint endpoint;
     private final ClusterInfo cluster;
@@ -62,11 +62,11 @@ final class RpcLeaderClient implements ChangeSource, BackupTransport, FeedTransp
     }
 
     @Override
-    public Future<FeedPage> send(FeedRequest request) {
+    public Future<PullPage> send(LinkRequest request) {
         long timeoutMillis =
-                FEED_TIMEOUT_MILLIS + FEED_ROUND_TRIPS * cluster.roundTrips().longestMillis();
-        return send(request.partition(), new RpcRequest.Feed(request), timeoutMillis)
-                .map(response -> ((RpcResponse.FeedPart) response).page());
+                LINK_TIMEOUT_MILLIS + LINK_ROUND_TRIPS * cluster.roundTrips().longestMillis();
+        return send(request.partition(), new RpcRequest.Link(request), timeoutMillis)
+                .map(response -> ((RpcResponse.LinkPage) response).page());
     }
 
     private Future<RpcResponse> send(int partition, RpcRequest request, long timeoutMillis) {

@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
  * state without locks.
  */
 public final class VertxScheduler implements Scheduler {
-    private final SharedTimers timers;
+    private final GroupedTimers timers;
     private final Context context;
     private final Thread loop;
     private final Queue<Runnable> endOfTurnTasks = new ArrayDeque<>();
     private boolean runScheduled;
 
     private VertxScheduler(Vertx vertx, Context context) {
-        this.timers = new SharedTimers(vertx);
+        this.timers = new GroupedTimers(vertx);
         this.context = context;
         this.loop = Thread.currentThread();
         // Otherwise Vert.x swallows exceptions from listeners of futures without a context, like Promise.promise().
@@ -54,7 +54,7 @@ public final class VertxScheduler implements Scheduler {
         return System.currentTimeMillis();
     }
 
-    /** The task may run up to 1/32 of the delay late. See {@link SharedTimers}. */
+    /** The task may run up to 1/32 of the delay late. See {@link GroupedTimers}. */
     @Override
     public Cancellable schedule(long millis, Runnable task) {
         checkEventLoop();

@@ -2,19 +2,19 @@ package io.trivet.controller.sites;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
-import io.trivet.core.link.FeedTransport;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.LinkException;
+import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.link.LinkTransport;
-import io.trivet.core.link.PullSource;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SiteProposal;
-import io.trivet.core.sites.Version;
+import io.trivet.core.link.PullPage;
+import io.trivet.core.link.PullResponder;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.Version;
 import io.trivet.http.service.OperationParser;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.site.LinkEndpoints;
@@ -29,18 +29,18 @@ import java.util.TreeMap;
 /** Connects the links with the leaders of this site and with the other sites, and checks what those send. */
 final class SiteConnections implements LinkTransport {
     private final SiteHttpClient http;
-    private final FeedTransport feeds;
+    private final LinkRequestClient linkRequests;
     private final Metrics metrics;
     private final Map<String, List<String>> urls = new HashMap<>();
 
-    SiteConnections(SiteHttpClient http, FeedTransport feeds, Metrics metrics) {
+    SiteConnections(SiteHttpClient http, LinkRequestClient linkRequests, Metrics metrics) {
         this.http = http;
-        this.feeds = feeds;
+        this.linkRequests = linkRequests;
         this.metrics = metrics;
     }
 
     /** Keeps the URLs of other sites too. A link runs until the proposal that removes its site takes effect. */
-    void useUrlsOf(SiteProposal proposal) {
+    void useUrlsOf(ProposedPlan proposal) {
         urls.putAll(proposal.urls());
     }
 
@@ -49,12 +49,12 @@ final class SiteConnections implements LinkTransport {
     }
 
     @Override
-    public Future<FeedPage> send(FeedRequest request) {
-        return feeds.send(request);
+    public Future<PullPage> send(LinkRequest request) {
+        return linkRequests.send(request);
     }
 
     @Override
-    public Future<PullSource.Response> pull(SiteId source, PullSource.Request request) {
+    public Future<PullResponder.Response> pull(SiteId source, PullResponder.Request request) {
         String site = source.name();
         if (!urls.containsKey(site)) {
             return Future.failedFuture(new LinkException("The new plan has no URL for the site " + site + "."));
@@ -72,15 +72,15 @@ final class SiteConnections implements LinkTransport {
                                 .sum()));
     }
 
-    static PullSource.Response decode(Bytes body) {
-        PullSource.Response sent = SiteCodec.decode(body, LinkCodec::readPulled);
-        SortedMap<Integer, FeedPage> pages = new TreeMap<>(sent.pages());
+    static PullResponder.Response decode(Bytes body) {
+        PullResponder.Response sent = SiteCodec.decode(body, LinkCodec::readPulled);
+        SortedMap<Integer, PullPage> pages = new TreeMap<>(sent.pages());
         pages.replaceAll((partition, page) -> {
             Map<Bytes, SharedRow> rows = new TreeMap<>(page.rows());
             rows.replaceAll(SiteConnections::check);
-            return new FeedPage(rows, page.cursor(), page.complete());
+            return new PullPage(rows, page.cursor(), page.complete());
         });
-        return new PullSource.Response(
+        return new PullResponder.Response(
                 sent.round(),
                 sent.received(),
                 sent.partitions(),

@@ -2,7 +2,7 @@ package io.trivet.controller.sites;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkException;
-import io.trivet.core.sites.SiteCodec;
+import io.trivet.core.sharing.SiteCodec;
 import io.trivet.http.site.LinkEndpoints;
 import io.trivet.tls.TlsPolicy;
 import io.vertx.core.Future;

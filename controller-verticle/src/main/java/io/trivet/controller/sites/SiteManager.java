@@ -5,10 +5,10 @@ import io.trivet.core.link.LinkSettings;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
-import io.trivet.core.sites.PlanAgreement;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.PlanAgreement;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.server.GatewayServer;
@@ -50,7 +50,7 @@ public final class SiteManager {
         this.isActive = isActive;
         this.records = new SiteRecords(server.openGateway(scheduler, server.endpoint())::submit);
         this.connections = new SiteConnections(
-                new SiteHttpClient(vertx, settings), backend.leaders().feeds(), server.metrics());
+                new SiteHttpClient(vertx, settings), backend.leaders().linkRequests(), server.metrics());
         this.monitor = new SiteMonitor(server.metrics());
     }
 
@@ -117,7 +117,7 @@ public final class SiteManager {
     }
 
     private Future<SitePlan> agree(SiteOffer own) {
-        SiteProposal wanted = own.proposal();
+        ProposedPlan wanted = own.proposal();
         SortedMap<String, SiteOffer> offers = new TreeMap<>(Map.of(wanted.self(), own));
         return Future.join(wanted.urls().keySet().stream()
                         .filter(site -> !site.equals(wanted.self()))

@@ -1,7 +1,7 @@
 package io.trivet.controller.sites;
 
 import io.trivet.core.link.SiteReport;
-import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sharing.SiteOffer;
 import io.trivet.telemetry.Metrics;
 import java.util.List;
 import java.util.Map;

@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.link.FeedCursor;
-import io.trivet.core.link.FeedPage;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.LinkException;
-import io.trivet.core.link.PullSource;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.VectorClock;
-import io.trivet.core.sites.Version;
+import io.trivet.core.link.PullCursor;
+import io.trivet.core.link.PullPage;
+import io.trivet.core.link.PullResponder;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.VectorClock;
+import io.trivet.core.sharing.Version;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -50,26 +50,26 @@ final class SiteConnectionsTest {
         return new SharedRow(clock(1), VectorClock.NONE, List.of(versions));
     }
 
-    private static PullSource.Response response(int pages, int rowsPerPage, SharedRow row) {
+    private static PullResponder.Response response(int pages, int rowsPerPage, SharedRow row) {
         Map<Bytes, SharedRow> rows = new TreeMap<>();
         for (int i = 0; i < rowsPerPage; i++) {
             rows.put(Bytes.utf8("k" + i), row);
         }
-        SortedMap<Integer, FeedPage> all = new TreeMap<>();
+        SortedMap<Integer, PullPage> all = new TreeMap<>();
         for (int partition = 0; partition < pages; partition++) {
-            all.put(partition, new FeedPage(rows, FeedCursor.START, true));
+            all.put(partition, new PullPage(rows, PullCursor.START, true));
         }
-        return new PullSource.Response(1, Collections.nCopies(pages, Ballot.NONE), pages, all, Optional.empty());
+        return new PullResponder.Response(1, Collections.nCopies(pages, Ballot.NONE), pages, all, Optional.empty());
     }
 
-    private static PullSource.Response receive(PullSource.Response sent) {
+    private static PullResponder.Response receive(PullResponder.Response sent) {
         return SiteConnections.decode(SiteCodec.encode(sent, LinkCodec::writePulled));
     }
 
     @Test
     void acceptsAFullResponseAndTheHighestNumberOfPartitions() {
-        PullSource.Response full = response(FULL_RESPONSE, FULL_PAGE, row(version(KeyState.NEVER, "text/plain")));
-        PullSource.Response idle = response(65_536, 0, SharedRow.NONE);
+        PullResponder.Response full = response(FULL_RESPONSE, FULL_PAGE, row(version(KeyState.NEVER, "text/plain")));
+        PullResponder.Response idle = response(65_536, 0, SharedRow.NONE);
 
         assertEquals(full, receive(full));
         assertEquals(idle, receive(idle));
@@ -77,7 +77,8 @@ final class SiteConnectionsTest {
 
     @Test
     void leavesPagesForTheNextPullIfTheirClocksAreLarge() {
-        PullSource.Response sent = response(FULL_RESPONSE, FULL_PAGE, new SharedRow(clock(40), clock(40), List.of()));
+        PullResponder.Response sent =
+                response(FULL_RESPONSE, FULL_PAGE, new SharedRow(clock(40), clock(40), List.of()));
 
         assertEquals(sent.pages().headMap(2), receive(sent).pages());
     }
@@ -85,10 +86,10 @@ final class SiteConnectionsTest {
     @Test
     void refusesTooManyRowsOrBallotsWhileItReads() {
         List<Ballot> ballots = Collections.nCopies(65_537, Ballot.NONE);
-        for (PullSource.Response sent : List.of(
+        for (PullResponder.Response sent : List.of(
                 response(1, 100_001, SharedRow.NONE),
                 response(1, 200, new SharedRow(clock(1_000), VectorClock.NONE, List.of())),
-                new PullSource.Response(1, ballots, 1, new TreeMap<>(), Optional.empty()))) {
+                new PullResponder.Response(1, ballots, 1, new TreeMap<>(), Optional.empty()))) {
             assertThrows(IllegalArgumentException.class, () -> receive(sent));
         }
     }

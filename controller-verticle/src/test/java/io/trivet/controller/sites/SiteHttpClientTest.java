@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkException;
-import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sharing.SiteOffer;
 import io.trivet.http.site.LinkEndpoints;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,6 +1,6 @@
 package io.trivet.junit5;
 
-import io.trivet.postgres.FormLine;
+import io.trivet.postgres.TestKitCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,7 +38,7 @@ final class ClusterProcess implements AutoCloseable {
         reply = new CompletableFuture<>();
         PrintStream input = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         // If this write fails, the process has ended, and its output tells why.
-        input.println(FormLine.encode(command));
+        input.println(TestKitCodec.encode(command));
         Map<String, String> answer = reply.applyToEither(ended, first -> first)
                 .completeOnTimeout(null, REPLY_TIMEOUT_MINUTES, TimeUnit.MINUTES)
                 .join();
@@ -57,7 +57,7 @@ final class ClusterProcess implements AutoCloseable {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 if (line.startsWith(REPLY_PREFIX)) {
-                    reply.complete(FormLine.decode(line.substring(REPLY_PREFIX.length())));
+                    reply.complete(TestKitCodec.decode(line.substring(REPLY_PREFIX.length())));
                 } else if (other.length() < MAX_OUTPUT_CHARS) {
                     other.append('\n').append(line);
                 }

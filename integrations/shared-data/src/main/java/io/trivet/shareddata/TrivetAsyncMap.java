@@ -22,12 +22,12 @@ final class TrivetAsyncMap<K, V> implements AsyncMap<K, V> {
     /** The longest TTL that nodes accept. Callers pass {@code Long.MAX_VALUE} to mean "never". */
     private static final long MAX_TTL_MILLIS = Duration.ofDays(36_500).toMillis();
 
-    private final SharedKeys store;
+    private final CompoundOperations store;
     private final TrivetClient client;
     private final String prefix;
     private final EntryCodec codec;
 
-    TrivetAsyncMap(SharedKeys store, String prefix, EntryCodec codec) {
+    TrivetAsyncMap(CompoundOperations store, String prefix, EntryCodec codec) {
         this.store = store;
         this.client = store.client();
         this.prefix = prefix;

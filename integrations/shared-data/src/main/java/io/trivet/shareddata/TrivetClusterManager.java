@@ -112,8 +112,8 @@ public final class TrivetClusterManager implements ClusterManager {
                 .onComplete(promise);
     }
 
-    private SharedKeys keys() {
-        return new SharedKeys(vertx, client, clientOptions.getTimeout());
+    private CompoundOperations keys() {
+        return new CompoundOperations(vertx, client, clientOptions.getTimeout());
     }
 
     /** Keeps the entries of the map "a/b" out of the map "a". */

@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.Counter;
 
 /** A counter in one key. An absent key counts as 0. */
-record TrivetCounter(SharedKeys store, String key) implements Counter {
+record TrivetCounter(CompoundOperations store, String key) implements Counter {
     @Override
     public Future<Long> get() {
         return store.start(() -> store.client().get(key))

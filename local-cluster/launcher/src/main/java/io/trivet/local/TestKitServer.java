@@ -6,8 +6,8 @@ import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.DirectoryCache;
-import io.trivet.postgres.FormLine;
 import io.trivet.postgres.PostgresException;
+import io.trivet.postgres.TestKitCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The program that runs one cluster for the test kit. It reads a command from each line of its standard input, and
- * prints a reply. Both are a {@link FormLine}. The first line describes the cluster.
+ * prints a reply. Both are a {@link TestKitCodec}. The first line describes the cluster.
  *
  * <p>The program destroys the cluster when its input ends. The system closes that pipe even if the test is killed.
  */
@@ -84,7 +84,7 @@ public final class TestKitServer {
         } catch (Exception e) {
             reply = Map.of("error", e.toString());
         }
-        terminal.println(REPLY_PREFIX + FormLine.encode(reply));
+        terminal.println(REPLY_PREFIX + TestKitCodec.encode(reply));
     }
 
     private Map<String, String> nextCommand() throws InterruptedException {
@@ -93,7 +93,7 @@ public final class TestKitServer {
             cancellation.throwIfCancelled();
             line = commands.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return FormLine.decode(line);
+        return TestKitCodec.decode(line);
     }
 
     /** Runs on its own thread, so that the end of the input also cancels a running command. */

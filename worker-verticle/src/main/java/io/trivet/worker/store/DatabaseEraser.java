@@ -23,7 +23,7 @@ public final class DatabaseEraser {
             update fences set fence = fence + 1;
             update node set identity = gen_random_uuid(), incarnation = 0, timeline = %s;
             delete from partitions;
-            truncate log, rows, written_keys, unsettled""".formatted(FailoverCheck.TIMELINE);
+            truncate log, rows, written_keys, unsettled""".formatted(PromotedDatabaseCheck.TIMELINE);
 
     private final PgConnection connection;
     private final UUID identity;

@@ -20,7 +20,8 @@ final class DatabaseSchema {
      */
     private static final List<String> SCRIPTS = List.of(script("schema.sql"));
 
-    private static final String FIRST_ROW = "insert into node (timeline) values (" + FailoverCheck.TIMELINE + ");";
+    private static final String FIRST_ROW =
+            "insert into node (timeline) values (" + PromotedDatabaseCheck.TIMELINE + ");";
     private static final String UNDEFINED_COLUMN = "42703";
 
     /** PostgreSQL's codes for a missing privilege, and for a schema that exists although the user cannot see it. */

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <ol>
  *   <li>Check the lineage, so that a replaced process stops before it disturbs its successor.
- *   <li>Run the {@link FailoverCheck}.
+ *   <li>Run the {@link PromotedDatabaseCheck}.
  *   <li>Terminate the lane's earlier sessions.
  *   <li>Raise the {@link Fence}. From then on, no statement of an earlier connection can commit. Raising it also
  *       waits until a synchronous standby has all earlier commits, including those of the terminated sessions.
@@ -70,8 +70,8 @@ final class LaneConnector {
     private Future<Connected> connect(PgConnection commits) {
         return PostgresServerCheck.requireDurability(commits, context.settings().database())
                 .compose(checked -> LineageQuery.requireSameDatabase(commits, known))
-                .compose(
-                        own -> FailoverCheck.require(commits, context.settings().database()))
+                .compose(own -> PromotedDatabaseCheck.require(
+                        commits, context.settings().database()))
                 .compose(own -> OldSessionTerminator.terminateSessions(commits, OldSessionTerminator.lanePrefix(lane)))
                 .compose(ended -> PostgresServerCheck.requireDiskSpace(commits))
                 .compose(checked -> Fence.raise(commits, lane))
@@ -105,7 +105,7 @@ final class LaneConnector {
     /** One address may lead to several servers. A standby would pass the fence, and then return old rows. */
     private Future<Map<String, PreparedStatement>> openForQueries(String label, List<String> statements) {
         return open(label, statements.size())
-                .compose(connection -> FailoverCheck.require(
+                .compose(connection -> PromotedDatabaseCheck.require(
                                 connection, context.settings().database())
                         .compose(primary -> PostgresConnections.prepare(connection, statements)));
     }

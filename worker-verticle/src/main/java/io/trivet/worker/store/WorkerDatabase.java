@@ -73,7 +73,7 @@ public final class WorkerDatabase {
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
                 .compose(ended -> DatabaseSchema.checkAndMigrate(connection, settings.schema()))
-                .compose(installed -> FailoverCheck.require(connection, settings))
+                .compose(installed -> PromotedDatabaseCheck.require(connection, settings))
                 .timeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .compose(checked -> startup.execute(nonce())
                         .compose(state -> startup.recoverLogs().map(state))

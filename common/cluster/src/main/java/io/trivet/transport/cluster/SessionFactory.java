@@ -51,7 +51,7 @@ final class SessionFactory {
     private final ClusterSession.Environment environment;
     private final Context local;
     private final Optional<TlsPort> hazelcastTls;
-    private final SharedEventLoopTransport transport;
+    private final SameEventLoopTransport transport;
 
     private List<HostPort> knownNodes = List.of();
 
@@ -62,7 +62,7 @@ final class SessionFactory {
         this.environment = environment;
         this.local = local;
         this.hazelcastTls = tls.map(on -> on.newPort("CLUSTER_PORT", TlsPolicy.HANDSHAKE_TIMEOUT));
-        this.transport = SharedEventLoopTransport.of(
+        this.transport = SameEventLoopTransport.of(
                 local.owner(), tls.map(on -> on.newPort("BUS_PORT", TlsPolicy.HANDSHAKE_TIMEOUT)));
     }
 

@@ -8,7 +8,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
@@ -292,7 +292,7 @@ public final class OperationCodec {
         } else if (outcome instanceof OperationOutcome.TooLarge large) {
             out.writeByte(TOO_LARGE);
             out.writeVarint(large.size());
-        } else if (outcome instanceof StepOutcome step) {
+        } else if (outcome instanceof StepReply step) {
             out.writeByte(STEPPED);
             StepCodec.writeOutcome(out, step);
         }

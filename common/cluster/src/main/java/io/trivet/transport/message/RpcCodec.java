@@ -36,7 +36,7 @@ public final class RpcCodec {
     private static final int BACKUP = 13;
     private static final int GET_FACTS = 14;
     private static final int GET_CLOCK = 15;
-    private static final int FEED = 16;
+    private static final int LINK = 16;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -52,7 +52,7 @@ public final class RpcCodec {
     private static final int BACKUP_PART = 10;
     private static final int FACTS = 11;
     private static final int CLOCK = 12;
-    private static final int FEED_PART = 13;
+    private static final int LINK_PAGE = 13;
 
     static final int MIN_LISTED_KEY_BYTES = 16;
     private static final List<Status> STATUSES =
@@ -131,9 +131,9 @@ public final class RpcCodec {
         } else if (request instanceof RpcRequest.Backup backup) {
             out.writeByte(BACKUP);
             BackupCodec.writeRequest(out, backup.request());
-        } else if (request instanceof RpcRequest.Feed feed) {
-            out.writeByte(FEED);
-            LinkCodec.writeFeedRequest(out, feed.request());
+        } else if (request instanceof RpcRequest.Link link) {
+            out.writeByte(LINK);
+            LinkCodec.writeLinkRequest(out, link.request());
         }
     }
 
@@ -162,7 +162,7 @@ public final class RpcCodec {
             case PING -> new RpcRequest.Ping();
             case POLL_CHANGES -> new RpcRequest.PollChanges(WatchCodec.readRequest(in));
             case BACKUP -> new RpcRequest.Backup(BackupCodec.readRequest(in));
-            case FEED -> new RpcRequest.Feed(LinkCodec.readFeedRequest(in));
+            case LINK -> new RpcRequest.Link(LinkCodec.readLinkRequest(in));
             case RUN_COMMAND -> new RpcRequest.RunCommand(readCommand(in));
             default -> throw malformed("unknown request type");
         };
@@ -207,8 +207,8 @@ public final class RpcCodec {
         } else if (response instanceof RpcResponse.BackupPart part) {
             out.writeByte(BACKUP_PART);
             BackupCodec.writeResponse(out, part.response());
-        } else if (response instanceof RpcResponse.FeedPart part) {
-            out.writeByte(FEED_PART);
+        } else if (response instanceof RpcResponse.LinkPage part) {
+            out.writeByte(LINK_PAGE);
             LinkCodec.writePage(out, part.page());
         } else if (response instanceof RpcResponse.PolledChanges polled) {
             out.writeByte(POLLED_CHANGES);
@@ -239,7 +239,7 @@ public final class RpcCodec {
                 new RpcResponse.CommandResult(
                         STATUSES.get(in.readByte(STATUSES.size() - 1)), in.readVarint(), in.readString());
             case BACKUP_PART -> new RpcResponse.BackupPart(BackupCodec.readResponse(in));
-            case FEED_PART -> new RpcResponse.FeedPart(LinkCodec.readPage(in));
+            case LINK_PAGE -> new RpcResponse.LinkPage(LinkCodec.readPage(in));
             case POLLED_CHANGES -> new RpcResponse.PolledChanges(WatchCodec.readResponse(in));
             case FAILED -> new RpcResponse.Failed(in.readString());
             default -> throw malformed("unknown response type");

@@ -8,7 +8,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
-import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LinkRequest;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
 import java.util.List;
@@ -201,15 +201,15 @@ public sealed interface RpcRequest {
     }
 
     /** A request of a link between sites, for the leader of one partition. */
-    record Feed(FeedRequest request) implements RpcRequest {
+    record Link(LinkRequest request) implements RpcRequest {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.FeedPart;
+            return response instanceof RpcResponse.LinkPage;
         }
 
         @Override
         public boolean isRead() {
-            return request instanceof FeedRequest.Read;
+            return request instanceof LinkRequest.Read;
         }
     }
 

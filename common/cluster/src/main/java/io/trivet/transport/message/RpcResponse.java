@@ -6,7 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
-import io.trivet.core.link.FeedPage;
+import io.trivet.core.link.PullPage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import java.util.List;
@@ -60,7 +60,7 @@ public sealed interface RpcResponse {
 
     record BackupPart(BackupResponse response) implements RpcResponse {}
 
-    record FeedPart(FeedPage page) implements RpcResponse {}
+    record LinkPage(PullPage page) implements RpcResponse {}
 
     record StoredRow(Optional<Row> row) implements RpcResponse {}
 

@@ -3,10 +3,10 @@ package io.trivet.transport.message;
 import static io.trivet.core.data.ByteReader.malformed;
 import static io.trivet.core.data.ByteReader.require;
 
-import io.trivet.core.consensus.protocol.StepOutcome;
-import io.trivet.core.consensus.protocol.StepOutcome.Ended;
-import io.trivet.core.consensus.protocol.StepOutcome.Fate;
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.consensus.protocol.StepReply.Ended;
+import io.trivet.core.consensus.protocol.StepReply.Fate;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
@@ -15,13 +15,13 @@ import io.trivet.core.data.Decision;
 import io.trivet.core.data.IntentCodec;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.RowCodec;
+import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.TransactionStep.Decide;
 import io.trivet.core.data.TransactionStep.Inspect;
 import io.trivet.core.data.TransactionStep.Query;
 import io.trivet.core.data.TransactionStep.Resolve;
 import io.trivet.core.data.TransactionStep.WriteIntent;
-import io.trivet.core.data.Verdict;
 import java.util.List;
 
 /** The part of {@link OperationCodec} that encodes the steps of transactions and their outcomes. */
@@ -52,7 +52,7 @@ final class StepCodec {
         } else if (step instanceof Decide decide) {
             out.writeByte(DECIDE);
             out.writeStamp(decide.intent());
-            out.writeOptional(decide.verdict(), StepCodec::writeVerdict);
+            out.writeOptional(decide.decision(), StepCodec::writeDecision);
             out.writeList(decide.others(), IntentCodec::writeName);
         } else if (step instanceof Resolve resolve) {
             out.writeByte(RESOLVE);
@@ -73,7 +73,7 @@ final class StepCodec {
                         readQuery(in, key));
             case INSPECT -> new Inspect(readQuery(in, key), in.readBoolean());
             case DECIDE ->
-                new Decide(in.readStamp(), in.readOptional(StepCodec::readVerdict), IntentCodec.readNames(in));
+                new Decide(in.readStamp(), in.readOptional(StepCodec::readDecision), IntentCodec.readNames(in));
             case RESOLVE -> new Resolve(in.readStamp(), in.readBoolean());
             default -> throw malformed("unknown step of a transaction");
         };
@@ -118,20 +118,20 @@ final class StepCodec {
         };
     }
 
-    private static void writeVerdict(ByteWriter out, Verdict verdict) {
-        out.writeByte(verdict.kind().ordinal());
-        out.writeVarint(verdict.index());
+    private static void writeDecision(ByteWriter out, Decision decision) {
+        out.writeByte(decision.kind().ordinal());
+        out.writeVarint(decision.index());
     }
 
-    private static Verdict readVerdict(ByteReader in) {
-        return new Verdict(readConstant(in, Verdict.Kind.values()), in.readVarint(Integer.MAX_VALUE));
+    private static Decision readDecision(ByteReader in) {
+        return new Decision(readConstant(in, Decision.Kind.values()), in.readVarint(Integer.MAX_VALUE));
     }
 
     private static <T> T readConstant(ByteReader in, T[] constants) {
         return constants[in.readByte(constants.length - 1)];
     }
 
-    static void writeOutcome(ByteWriter out, StepOutcome outcome) {
+    static void writeOutcome(ByteWriter out, StepReply outcome) {
         out.writeBoolean(outcome instanceof Observed);
         if (outcome instanceof Observed observed) {
             out.writeVarint(observed.fencingNumber());
@@ -142,14 +142,14 @@ final class StepCodec {
             out.writeOptional(observed.reply(), OperationCodec::writeReply);
         } else if (outcome instanceof Ended ended) {
             out.writeByte(ended.fate().ordinal());
-            out.writeOptional(ended.decision(), (to, decision) -> {
-                to.writeStamp(decision.intent());
-                writeVerdict(to, decision.verdict());
+            out.writeOptional(ended.decision(), (to, stored) -> {
+                to.writeStamp(stored.intent());
+                writeDecision(to, stored.decision());
             });
         }
     }
 
-    static StepOutcome readOutcome(ByteReader in) {
+    static StepReply readOutcome(ByteReader in) {
         if (in.readBoolean()) {
             return new Observed(
                     in.readVarint(),
@@ -161,6 +161,6 @@ final class StepCodec {
         }
         return new Ended(
                 readConstant(in, Fate.values()),
-                in.readOptional(from -> new Decision(from.readStamp(), readVerdict(from))));
+                in.readOptional(from -> new StoredDecision(from.readStamp(), readDecision(from))));
     }
 }

@@ -55,7 +55,7 @@ class ClusterLogIT {
     @Test
     void aResetOfTheEventBusIsNotAnErrorInEitherDirection() throws IOException {
         Vertx session = Vertx.builder()
-                .withTransport(SharedEventLoopTransport.of(vertx, Optional.empty()))
+                .withTransport(SameEventLoopTransport.of(vertx, Optional.empty()))
                 .build();
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             NetClient client = session.createNetClient();

@@ -94,7 +94,7 @@ final class ForeignNode {
         try {
             Vertx clustered = Vertx.builder()
                     .with(options)
-                    .withTransport(SharedEventLoopTransport.of(local, tls))
+                    .withTransport(SameEventLoopTransport.of(local, tls))
                     .withClusterManager(new SessionClusterManager(hazelcast))
                     .buildClustered()
                     .await();

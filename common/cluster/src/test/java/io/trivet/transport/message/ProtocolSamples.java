@@ -9,10 +9,10 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
-import io.trivet.core.consensus.protocol.StepOutcome;
-import io.trivet.core.data.Decision;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowSamples;
+import io.trivet.core.data.StoredDecision;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -89,11 +89,11 @@ public class ProtocolSamples extends RowSamples {
                 () -> new OperationOutcome.Found(optional(this::row)),
                 () -> new Rejected(reasons[random.nextInt(reasons.length)], random.nextInt(300) - 1, id()),
                 () -> new OperationOutcome.TooLarge(1 << 20),
-                () -> new StepOutcome.Observed(
+                () -> new StepReply.Observed(
                         number(), natural() - 1, natural(), optional(this::row), stamp(), optional(this::reply)),
-                () -> new StepOutcome.Ended(
-                        StepOutcome.Fate.values()[random.nextInt(StepOutcome.Fate.values().length)],
-                        optional(() -> new Decision(stamp(), verdict()))),
+                () -> new StepReply.Ended(
+                        StepReply.Fate.values()[random.nextInt(StepReply.Fate.values().length)],
+                        optional(() -> new StoredDecision(stamp(), decision()))),
                 OperationOutcome.Unknown::new);
     }
 

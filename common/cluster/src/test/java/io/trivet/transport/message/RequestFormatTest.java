@@ -25,15 +25,15 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
+import io.trivet.core.data.Decision;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
-import io.trivet.core.data.Verdict;
-import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LinkRequest;
 import io.trivet.core.planning.AdminCommand;
-import io.trivet.core.sites.PartitionSharing;
+import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.PrefixSet;
@@ -60,7 +60,7 @@ final class RequestFormatTest {
         addReplicaRequests();
         addOperations();
         addTransactionSteps();
-        addBackupsAndFeeds();
+        addBackupsAndLinks();
         file.verify(RpcRequest.class);
     }
 
@@ -154,25 +154,25 @@ final class RequestFormatTest {
         file.addEach(
                 FORMAT,
                 "execute.decide",
-                Verdict.Kind.values(),
+                Decision.Kind.values(),
                 kind -> execute(
-                        new TransactionStep.Decide(STAMP, Optional.of(new Verdict(kind, 7)), List.of(INTENT_NAME)),
+                        new TransactionStep.Decide(STAMP, Optional.of(new Decision(kind, 7)), List.of(INTENT_NAME)),
                         Precondition.NONE,
                         false));
     }
 
-    private void addBackupsAndFeeds() {
+    private void addBackupsAndLinks() {
         addBackup("start", new Step.Start(KEY));
         addBackup("copy", new Step.Copy(KEY, 100));
         addBackup("take-changes", new Step.TakeChanges(1_000, true, 50));
         addBackup("check", new Step.Check());
         addBackup("end", new Step.End());
         addBackup("raise-fencing-floor", new Step.RaiseFencingFloor(900));
-        add("feed.install", new RpcRequest.Feed(new FeedRequest.Install(5, PLAN, EU)));
-        add("feed.read", new RpcRequest.Feed(new FeedRequest.Read(5, -1, CURSOR)));
+        add("feed.install", new RpcRequest.Link(new LinkRequest.Install(5, PLAN, EU)));
+        add("feed.read", new RpcRequest.Link(new LinkRequest.Read(5, -1, CURSOR)));
         add(
                 "feed.acknowledge",
-                new RpcRequest.Feed(new FeedRequest.Acknowledge(5, -1, EU, new PartitionSharing.Receipt(BALLOT, 12))));
+                new RpcRequest.Link(new LinkRequest.Acknowledge(5, -1, EU, new PartitionSharing.Receipt(BALLOT, 12))));
     }
 
     private void add(String name, RpcRequest request) {

@@ -24,11 +24,11 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.Verdict;
+import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
@@ -88,7 +88,7 @@ final class ResponseFormatTest {
     private void addPages() {
         ListedKey withoutValue = ListedKey.of(OTHER_KEY, ROW, false).orElseThrow();
         add("key-page", new RpcResponse.KeyPage(List.of(WITH_VALUE, withoutValue), true, List.of(5)));
-        add("feed", new RpcResponse.FeedPart(PAGE));
+        add("feed", new RpcResponse.LinkPage(PAGE));
         file.addEach(
                 FORMAT,
                 "backup",
@@ -131,7 +131,7 @@ final class ResponseFormatTest {
         add("executed.unknown", executed(new OperationOutcome.Unknown()));
         add(
                 "executed.observed",
-                executed(new StepOutcome.Observed(
+                executed(new StepReply.Observed(
                         40, 2, 5, Optional.of(ROW), OLDER_STAMP, Optional.of(reply(WriteReply.Kind.CREATED)))));
         file.addEach(
                 FORMAT,
@@ -146,14 +146,14 @@ final class ResponseFormatTest {
         file.addEach(
                 FORMAT,
                 "executed.ended",
-                StepOutcome.Fate.values(),
-                fate -> executed(new StepOutcome.Ended(fate, Optional.empty())));
+                StepReply.Fate.values(),
+                fate -> executed(new StepReply.Ended(fate, Optional.empty())));
         file.addEach(
                 FORMAT,
                 "executed.decided",
-                Verdict.Kind.values(),
-                kind -> executed(new StepOutcome.Ended(
-                        StepOutcome.Fate.REMOVED, Optional.of(new Decision(STAMP, new Verdict(kind, 7))))));
+                Decision.Kind.values(),
+                kind -> executed(new StepReply.Ended(
+                        StepReply.Fate.REMOVED, Optional.of(new StoredDecision(STAMP, new Decision(kind, 7))))));
     }
 
     private void add(String name, RpcResponse response) {

@@ -7,16 +7,16 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.link.FeedCursor;
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.PullCursor;
+import io.trivet.core.link.PullPage;
 import io.trivet.core.planning.AdminCommand;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.VectorClock;
-import io.trivet.core.sites.Version;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.sharing.VectorClock;
+import io.trivet.core.sharing.Version;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -61,7 +61,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
                 () -> new RpcRequest.PollChanges(poll()),
                 () -> new RpcRequest.Backup(backupRequest()),
-                () -> new RpcRequest.Feed(feedRequest()),
+                () -> new RpcRequest.Link(linkRequest()),
                 RpcRequest.Ping::new,
                 () -> new RpcRequest.RunCommand(command()));
     }
@@ -81,33 +81,33 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),
                 () -> new RpcResponse.BackupPart(backupResponse()),
-                () -> new RpcResponse.FeedPart(feedPage()),
+                () -> new RpcResponse.LinkPage(pullPage()),
                 () -> new RpcResponse.Failed(text()));
     }
 
-    private FeedRequest feedRequest() {
+    private LinkRequest linkRequest() {
         SitePlan plan = SitePlan.NONE.next(Map.of("eu", text()), Map.of(text(), optional(() -> "eu")));
         SiteId site = plan.sites().firstKey();
-        List<FeedRequest> requests = List.of(
-                new FeedRequest.Install(partition(), plan, site),
-                new FeedRequest.Read(partition(), random.nextLong(), feedPage().cursor()),
-                new FeedRequest.Acknowledge(
+        List<LinkRequest> requests = List.of(
+                new LinkRequest.Install(partition(), plan, site),
+                new LinkRequest.Read(partition(), random.nextLong(), pullPage().cursor()),
+                new LinkRequest.Acknowledge(
                         partition(), random.nextLong(), site, new PartitionSharing.Receipt(ballot(), natural())));
         return requests.get(random.nextInt(requests.size()));
     }
 
-    private FeedPage feedPage() {
+    private PullPage pullPage() {
         SiteId site = new SiteId(text(), 1);
         Version version = new Version(site, 7, natural(), KeyState.NEVER, new KeyState.Content.Value(bytes(), text()));
         SharedRow row = new SharedRow(VectorClock.NONE.raise(site, 9), VectorClock.NONE, List.of(version));
-        return new FeedPage(
+        return new PullPage(
                 Map.of(bytes(), row),
-                new FeedCursor(
+                new PullCursor(
                         ballot(),
                         ballot(),
                         natural(),
                         optional(this::bytes),
-                        optional(() -> new FeedCursor.Sent(bytes(), ballot()))),
+                        optional(() -> new PullCursor.Sent(bytes(), ballot()))),
                 random.nextBoolean());
     }
 

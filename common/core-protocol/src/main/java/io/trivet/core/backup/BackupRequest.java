@@ -16,11 +16,11 @@ public record BackupRequest(int partition, UUID backup, long number, long starte
         /** Starts to note the keys with this prefix that change. */
         record Start(Bytes prefix) implements Step {}
 
-        /** Reads a page from the leader's database. It may be wrong for noted keys. */
+        /** Reads a page from the leader's database. It may be wrong for outdated keys. */
         record Copy(Bytes after, int limit) implements Step {}
 
         /**
-         * Reads the chosen rows of the noted keys.
+         * Reads the chosen rows of the outdated keys.
          *
          * @param atLeastOne whether a single value may exceed {@code maxBytes}
          * @param holdMillis if positive, the leader first finishes its running writes, and starts none for this long

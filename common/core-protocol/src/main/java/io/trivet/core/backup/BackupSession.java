@@ -11,7 +11,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class BackupSession implements WriteObservers.Observer {
     private final ReplicaStorage storage;
     private final BackupRequest start;
     private final Bytes prefix;
-    private final NotedKeys noted;
+    private final OutdatedKeys outdated;
     private final Runnable onNoted;
     private final Set<Bytes> running = new HashSet<>();
     private Optional<Hold> hold = Optional.empty();
@@ -53,7 +53,7 @@ final class BackupSession implements WriteObservers.Observer {
             ReplicaEnvironment env,
             ReplicaStorage storage,
             BackupRequest start,
-            NotedKeys noted,
+            OutdatedKeys outdated,
             Runnable onNoted) {
         this.cache = cache;
         this.observers = observers;
@@ -62,7 +62,7 @@ final class BackupSession implements WriteObservers.Observer {
         this.storage = storage;
         this.start = start;
         this.prefix = ((Step.Start) start.step()).prefix();
-        this.noted = noted;
+        this.outdated = outdated;
         this.onNoted = onNoted;
         this.lastNumber = start.number();
     }
@@ -75,7 +75,7 @@ final class BackupSession implements WriteObservers.Observer {
 
     void close() {
         observers.remove(this);
-        noted.clear();
+        outdated.clear();
         release();
     }
 
@@ -85,7 +85,7 @@ final class BackupSession implements WriteObservers.Observer {
     }
 
     int notedKeys() {
-        return noted.size();
+        return outdated.size();
     }
 
     long startedBy() {
@@ -99,7 +99,7 @@ final class BackupSession implements WriteObservers.Observer {
 
     Future<BackupResponse> handle(BackupRequest request) {
         lastNumber = request.number();
-        noted.onReceived(request.received());
+        outdated.onReceived(request.received());
         if (request.step() instanceof Step.Copy copy) {
             int limit = Math.max(1, Math.min(copy.limit(), MAX_PAGE_KEYS));
             return storage.list(List.of(start.partition()), prefix, copy.after(), limit, BackupSettings.PAGE_BYTES)
@@ -116,7 +116,7 @@ final class BackupSession implements WriteObservers.Observer {
 
     /** The confirmation proves that no other leader had chosen anything when the request arrived (B1). */
     private Future<BackupResponse> check() {
-        boolean changed = !noted.isEmpty();
+        boolean changed = !outdated.isEmpty();
         release();
         Future<Void> confirmed = changed ? Future.succeededFuture() : confirmation.request();
         return confirmed.map(done -> BackupResponse.of(isOpen() ? status(changed) : Status.START_AGAIN));
@@ -124,7 +124,8 @@ final class BackupSession implements WriteObservers.Observer {
 
     /** Does not use the keys' queues, because held writes block them. */
     private Future<BackupResponse> takeChanges(Step.TakeChanges take, long number) {
-        List<Bytes> keys = noted.take(Math.min(take.maxBytes(), BackupSettings.PAGE_BYTES), take.atLeastOne(), number);
+        List<Bytes> keys =
+                outdated.take(Math.min(take.maxBytes(), BackupSettings.PAGE_BYTES), take.atLeastOne(), number);
         Map<Bytes, Optional<Row>> chosen = new LinkedHashMap<>();
         List<Bytes> uncached = new ArrayList<>();
         for (Bytes key : keys) {
@@ -136,7 +137,7 @@ final class BackupSession implements WriteObservers.Observer {
                 uncached.add(key);
             }
         }
-        Status status = status(!noted.isEmpty());
+        Status status = status(!outdated.isEmpty());
         if (uncached.isEmpty()) {
             return Future.succeededFuture(toResponse(status, chosen));
         }
@@ -224,7 +225,7 @@ final class BackupSession implements WriteObservers.Observer {
 
     private void note(Bytes key, int valueBytes) {
         if (isOpen()) {
-            noted.add(
+            outdated.add(
                     key,
                     Math.max(
                             valueBytes,

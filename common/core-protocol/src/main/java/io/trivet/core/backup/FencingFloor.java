@@ -4,7 +4,7 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupResponse.Status;
-import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sharing.SharedKeyRules;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.OptionalLong;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class FencingFloor {
     /** Floors stay below this limit for 178 years. The rest up to 2^53 belongs to the homes of linked sites. */
-    public static final long LIMIT = SharedKey.FIRST_HOME_NUMBER;
+    public static final long LIMIT = SharedKeyRules.FIRST_HOME_NUMBER;
 
     private static final long START_OF_2026_MILLIS = 1_767_225_600_000L;
     private static final long NUMBERS_PER_MILLI = 100;

@@ -1,21 +1,33 @@
 package io.trivet.core.data;
 
 /**
- * The verdict on one attempt of a transaction. The anchor remembers it under the transaction's id (T8).
+ * The end of a transaction: it is committed, or declined for a reason.
  *
- * @param intent the stamp of the anchor's intent, which names the attempt
+ * @param index the position of the condition or operation that caused the decline, and otherwise 0
  */
-public record Decision(RowStamp intent, Verdict verdict) {
-    /** Gives the decision the form of a reply, so that {@link RecentOperations} can hold it. */
-    public WriteReply toReply() {
-        return new WriteReply(
-                WriteReply.Kind.CREATED, intent, verdict.index(), verdict.kind().ordinal(), 0);
+public record Decision(Kind kind, int index) {
+    public static final Decision COMMITTED = new Decision(Kind.COMMITTED, 0);
+
+    /** Databases store the ordinal. Only append to this list. */
+    public enum Kind {
+        COMMITTED,
+
+        /** The condition at the index does not hold. */
+        CONDITION_FAILED,
+
+        /** The increment at the index has found no decimal number, or would overflow. */
+        NOT_A_NUMBER,
+
+        /** The increment at the index would raise the value above its maximum. */
+        LIMIT_EXCEEDED,
+
+        /** The values of the gets exceed the limit of this request. The anchor does not remember this decision. */
+        RESULT_TOO_LARGE,
+        /** The write at the index concerns a shared key whose home is not this site. */
+        NOT_AT_HOME
     }
 
-    /** @throws IllegalArgumentException if the reply does not come from {@link #toReply} */
-    public static Decision of(WriteReply reply) {
-        Verdict.Kind[] kinds = Verdict.Kind.values();
-        ByteReader.require(reply.counter() >= 0 && reply.counter() < kinds.length, "unknown verdict");
-        return new Decision(reply.etag(), new Verdict(kinds[(int) reply.counter()], (int) reply.version()));
+    public boolean isCommitted() {
+        return kind == Kind.COMMITTED;
     }
 }

@@ -5,7 +5,7 @@ package io.trivet.core.data;
  *
  * @param fencingNumber grows with each change in this cluster
  * @param shared the vector clock and the conflicting versions of a key that linked sites share, and otherwise empty.
- *     Only the package {@code core.sites} reads these bytes.
+ *     Only the package {@code core.sharing} reads these bytes.
  */
 public record KeyClock(long fencingNumber, Bytes shared) {
     public static final KeyClock NONE = of(0);

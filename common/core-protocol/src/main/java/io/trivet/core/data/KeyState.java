@@ -18,7 +18,7 @@ public record KeyState(
         long writtenAt,
         KeyClock clock,
         RecentOperations recent,
-        TransactionState transactions) {
+        IntentAndDecisions transactions) {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** The {@link #dueAt} of all rows with an intent, and of no other row. A new leader finds them by it (T10). */
@@ -33,7 +33,7 @@ public record KeyState(
             long writtenAt,
             KeyClock clock,
             RecentOperations recent) {
-        this(content, etag, version, expiresAt, writtenAt, clock, recent, TransactionState.NONE);
+        this(content, etag, version, expiresAt, writtenAt, clock, recent, IntentAndDecisions.NONE);
     }
 
     /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
@@ -76,7 +76,7 @@ public record KeyState(
         return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations, transactions);
     }
 
-    public KeyState withTransactions(TransactionState other) {
+    public KeyState withTransactions(IntentAndDecisions other) {
         return new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, other);
     }
 

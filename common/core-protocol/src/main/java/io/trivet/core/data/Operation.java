@@ -124,7 +124,7 @@ public record Operation(
          */
         record Causal(Operation.Action write, long round) implements Operation.Action {}
 
-        /** Brings the row of another site. Only the package {@code core.sites} reads these bytes. */
+        /** Brings the row of another site. Only the package {@code core.sharing} reads these bytes. */
         record Merge(Bytes pulled) implements Operation.Action {}
 
         /** Returns the size of the value that the action carries to the leader. */

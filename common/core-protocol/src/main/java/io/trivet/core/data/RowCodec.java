@@ -117,19 +117,20 @@ public final class RowCodec {
         long writtenAt = in.readVarint();
         KeyClock clock = readClock(in, flags & (HAS_FENCING_NUMBER | IS_SHARED));
         RecentOperations recent = readRecent(in);
-        TransactionState transactions = (flags & HAS_TRANSACTIONS) != 0 ? readTransactions(in) : TransactionState.NONE;
+        IntentAndDecisions transactions =
+                (flags & HAS_TRANSACTIONS) != 0 ? readTransactions(in) : IntentAndDecisions.NONE;
         KeyState.Content content = (flags & HAS_VALUE) != 0 ? readValue(in) : KeyState.Content.TOMBSTONE;
         return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, transactions));
     }
 
-    private static void writeTransactions(ByteWriter out, TransactionState transactions) {
+    private static void writeTransactions(ByteWriter out, IntentAndDecisions transactions) {
         writeRecent(out, transactions.decisions());
         out.writeOptional(transactions.intent(), IntentCodec::write);
     }
 
-    private static TransactionState readTransactions(ByteReader in) {
+    private static IntentAndDecisions readTransactions(ByteReader in) {
         RecentOperations decisions = readRecent(in);
-        TransactionState transactions = new TransactionState(in.readOptional(IntentCodec::read), decisions);
+        IntentAndDecisions transactions = new IntentAndDecisions(in.readOptional(IntentCodec::read), decisions);
         require(!transactions.isEmpty(), "redundant transaction state");
         return transactions;
     }

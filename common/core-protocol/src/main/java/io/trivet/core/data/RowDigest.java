@@ -31,7 +31,7 @@ public final class RowDigest {
         return avalanche(state.transactions().isEmpty() ? hash : add(hash, transactions(state.transactions(), seed)));
     }
 
-    private static long transactions(TransactionState transactions, long seed) {
+    private static long transactions(IntentAndDecisions transactions, long seed) {
         long hash = recent(transactions.decisions(), seed);
         if (transactions.intent().isEmpty()) {
             return hash;

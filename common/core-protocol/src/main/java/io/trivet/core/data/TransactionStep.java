@@ -45,16 +45,16 @@ public sealed interface TransactionStep extends Operation.Action {
     /**
      * Ends the attempt that has this intent at the anchor, unless it is already decided.
      *
-     * @param verdict is empty for an abort, which the anchor does not remember
+     * @param decision is empty for an abort, which the anchor does not remember
      * @param others the intents that a commit applies
      */
-    record Decide(RowStamp intent, Optional<Verdict> verdict, List<Intent.Name> others) implements TransactionStep {
+    record Decide(RowStamp intent, Optional<Decision> decision, List<Intent.Name> others) implements TransactionStep {
         public static Decide abort(RowStamp intent) {
             return new Decide(intent, Optional.empty(), List.of());
         }
 
         public boolean isCommit() {
-            return verdict.filter(Verdict::isCommitted).isPresent();
+            return decision.filter(Decision::isCommitted).isPresent();
         }
     }
 

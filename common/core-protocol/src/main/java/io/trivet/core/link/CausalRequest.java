@@ -6,10 +6,10 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.VectorClock;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.sharing.VectorClock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public final class CausalRequest {
     /** The session could otherwise see a reply, and then miss the question (L14). */
     private Future<Void> awaitCauses(Optional<Row> row) {
         VectorClock rounds =
-                row.map(found -> SharedKey.roundsBefore(found.state())).orElse(VectorClock.NONE);
+                row.map(found -> SharedKeyRules.roundsBefore(found.state())).orElse(VectorClock.NONE);
         return FutureSequence.forEach(
                 rounds.counts().entrySet(),
                 round -> plan.hasRemoved(round.getKey())

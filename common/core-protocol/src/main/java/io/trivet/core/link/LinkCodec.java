@@ -3,9 +3,9 @@ package io.trivet.core.link;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SitePlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,17 +26,17 @@ public final class LinkCodec {
 
     // ---------------------------------------------------------------- within a site
 
-    public static void writeFeedRequest(ByteWriter out, FeedRequest request) {
+    public static void writeLinkRequest(ByteWriter out, LinkRequest request) {
         out.writePartition(request.partition());
-        if (request instanceof FeedRequest.Install install) {
+        if (request instanceof LinkRequest.Install install) {
             out.writeByte(INSTALL);
             SiteCodec.writePlan(out, install.plan());
             SiteCodec.writeSite(out, install.self());
-        } else if (request instanceof FeedRequest.Read read) {
+        } else if (request instanceof LinkRequest.Read read) {
             out.writeByte(READ);
             out.writeFixed(read.planHash());
             read.cursor().write(out);
-        } else if (request instanceof FeedRequest.Acknowledge ack) {
+        } else if (request instanceof LinkRequest.Acknowledge ack) {
             out.writeByte(ACKNOWLEDGE);
             out.writeFixed(ack.planHash());
             SiteCodec.writeSite(out, ack.site());
@@ -45,13 +45,13 @@ public final class LinkCodec {
         }
     }
 
-    public static FeedRequest readFeedRequest(ByteReader in) {
+    public static LinkRequest readLinkRequest(ByteReader in) {
         int partition = in.readPartition();
         return switch (in.readByte()) {
-            case INSTALL -> new FeedRequest.Install(partition, SiteCodec.readPlan(in), SiteCodec.readSite(in));
-            case READ -> new FeedRequest.Read(partition, in.readFixedLong(), FeedCursor.read(in));
+            case INSTALL -> new LinkRequest.Install(partition, SiteCodec.readPlan(in), SiteCodec.readSite(in));
+            case READ -> new LinkRequest.Read(partition, in.readFixedLong(), PullCursor.read(in));
             case ACKNOWLEDGE ->
-                new FeedRequest.Acknowledge(
+                new LinkRequest.Acknowledge(
                         partition,
                         in.readFixedLong(),
                         SiteCodec.readSite(in),
@@ -60,20 +60,20 @@ public final class LinkCodec {
         };
     }
 
-    public static void writePage(ByteWriter out, FeedPage page) {
+    public static void writePage(ByteWriter out, PullPage page) {
         out.writeMap(page.rows(), ByteWriter::writeBytes, SiteCodec::writeRow);
         page.cursor().write(out);
         out.writeBoolean(page.complete());
     }
 
-    public static FeedPage readPage(ByteReader in) {
-        return new FeedPage(
-                in.readMap(ByteReader::readBytes, SiteCodec::readRow), FeedCursor.read(in), in.readBoolean());
+    public static PullPage readPage(ByteReader in) {
+        return new PullPage(
+                in.readMap(ByteReader::readBytes, SiteCodec::readRow), PullCursor.read(in), in.readBoolean());
     }
 
     // ---------------------------------------------------------------- between sites
 
-    public static void writePull(ByteWriter out, PullSource.Request request) {
+    public static void writePull(ByteWriter out, PullResponder.Request request) {
         out.writeVarint(request.planVersion());
         out.writeFixed(request.planHash());
         SiteCodec.writeSite(out, request.source());
@@ -82,17 +82,17 @@ public final class LinkCodec {
         out.writeList(request.cursors(), (to, cursor) -> cursor.write(to));
     }
 
-    public static PullSource.Request readPull(ByteReader in) {
-        return new PullSource.Request(
+    public static PullResponder.Request readPull(ByteReader in) {
+        return new PullResponder.Request(
                 in.readVarint(SitePlan.MAX_VERSION),
                 in.readFixedLong(),
                 SiteCodec.readSite(in),
                 in.readString(),
                 SiteCodec.readSite(in),
-                in.readList(1, FeedCursor::read));
+                in.readList(1, PullCursor::read));
     }
 
-    public static void writePulled(ByteWriter out, PullSource.Response response) {
+    public static void writePulled(ByteWriter out, PullResponder.Response response) {
         out.writeVarint(response.round());
         out.writeList(response.received(), ByteWriter::writeBallot);
         out.writeVarint(response.partitions());
@@ -101,19 +101,19 @@ public final class LinkCodec {
     }
 
     /** Drops the last pages if their rows would need too much memory. The next pull asks for them again. */
-    public static PullSource.Response readPulled(ByteReader in) {
+    public static PullResponder.Response readPulled(ByteReader in) {
         long round = in.readVarint();
         List<Ballot> received = in.allowElements(MAX_PARTITIONS).readList(1, ByteReader::readBallot);
         int partitions = in.readVarint(MAX_PARTITIONS);
-        SortedMap<Integer, FeedPage> pages = new TreeMap<>();
+        SortedMap<Integer, PullPage> pages = new TreeMap<>();
         in.allowElements(2 * PAGE_ELEMENTS);
         for (int left = in.readVarint(partitions); left > 0; left--) {
             if (in.elementsLeft() < PAGE_ELEMENTS) {
                 in.skipRest();
-                return new PullSource.Response(round, received, partitions, pages, Optional.empty());
+                return new PullResponder.Response(round, received, partitions, pages, Optional.empty());
             }
             pages.put(in.readPartition(), readPage(in));
         }
-        return new PullSource.Response(round, received, partitions, pages, in.readOptional(ByteReader::readString));
+        return new PullResponder.Response(round, received, partitions, pages, in.readOptional(ByteReader::readString));
     }
 }

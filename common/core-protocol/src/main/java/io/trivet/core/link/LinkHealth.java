@@ -1,6 +1,6 @@
 package io.trivet.core.link;
 
-import io.trivet.core.sites.SiteId;
+import io.trivet.core.sharing.SiteId;
 import io.vertx.core.AsyncResult;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.trivet.core.link;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,8 @@ public record LinkProgress(int planVersion, long round, List<Position> positions
     static final LinkProgress NONE = new LinkProgress(0, 0, List.of());
 
     /** @param round the last round that has brought all changes of the partition, under this plan */
-    public record Position(FeedCursor cursor, long round) {
-        static final Position START = new Position(FeedCursor.START, 0);
+    public record Position(PullCursor cursor, long round) {
+        static final Position START = new Position(PullCursor.START, 0);
     }
 
     /** The cursors have passed over the keys of a prefix that was not shared yet, so they start again. */
@@ -36,7 +36,7 @@ public record LinkProgress(int planVersion, long round, List<Position> positions
     }
 
     /** Call this only once the response's rows are merged. A round can take several responses. */
-    LinkProgress after(PullSource.Response response) {
+    LinkProgress after(PullResponder.Response response) {
         List<Position> next = new ArrayList<>();
         for (int partition = 0; partition < response.partitions(); partition++) {
             Position before = partition < positions.size() ? positions.get(partition) : Position.START;
@@ -56,7 +56,7 @@ public record LinkProgress(int planVersion, long round, List<Position> positions
         return positions.stream().mapToLong(Position::round).min().orElse(0);
     }
 
-    List<FeedCursor> cursors() {
+    List<PullCursor> cursors() {
         return positions.stream().map(Position::cursor).toList();
     }
 
@@ -73,6 +73,6 @@ public record LinkProgress(int planVersion, long round, List<Position> positions
         return new LinkProgress(
                 in.readVarint(SitePlan.MAX_VERSION),
                 in.readVarint(),
-                in.readList(1, from -> new Position(FeedCursor.read(from), from.readVarint())));
+                in.readList(1, from -> new Position(PullCursor.read(from), from.readVarint())));
     }
 }

@@ -4,11 +4,11 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.PulledRow;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.PulledRow;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ final class SiteLink {
         askedAt = wallClockMillis;
         return records.progress(source, self).compose(stored -> {
             LinkProgress before = stored.value().under(plan);
-            PullSource.Request request = new PullSource.Request(
+            PullResponder.Request request = new PullResponder.Request(
                     plan.version(), planHash, source, plan.sites().get(source), self, before.cursors());
             return transport
                     .pull(source, request)
@@ -74,7 +74,7 @@ final class SiteLink {
         });
     }
 
-    private Future<Void> store(PullSource.Response response, LinkProgress before, Precondition unchanged) {
+    private Future<Void> store(PullResponder.Response response, LinkProgress before, Precondition unchanged) {
         LinkException.require(response.round() > before.round(), "the site " + source + " has lost data");
         if (response.pages().isEmpty()) {
             return Future.succeededFuture();
@@ -86,7 +86,7 @@ final class SiteLink {
     }
 
     /** An unavailable partition counts as a failure only when the others have nothing more to send. */
-    private boolean hasMore(PullSource.Response response) {
+    private boolean hasMore(PullResponder.Response response) {
         boolean more = response.pages().values().stream().anyMatch(page -> !page.complete());
         if (!more && response.failure().isPresent()) {
             throw new LinkException(
@@ -97,7 +97,7 @@ final class SiteLink {
                         && response.failure().isEmpty();
     }
 
-    private Future<Void> mergeAll(PullSource.Response response) {
+    private Future<Void> mergeAll(PullResponder.Response response) {
         List<Map.Entry<Bytes, SharedRow>> rows = response.pages().values().stream()
                 .flatMap(page -> page.rows().entrySet().stream())
                 .toList();
@@ -107,7 +107,7 @@ final class SiteLink {
                 row -> records.merge(row.getKey(), new PulledRow(planHash, source, response.round(), row.getValue())));
     }
 
-    private Future<Void> acknowledge(PullSource.Response response, LinkProgress progress) {
+    private Future<Void> acknowledge(PullResponder.Response response, LinkProgress progress) {
         Report report = waiting.orElse(new Report(response.round(), response.received(), askedAt));
         boolean complete = progress.roundUnderPlan() >= report.round;
         waiting = complete ? Optional.empty() : Optional.of(report);
@@ -127,7 +127,7 @@ final class SiteLink {
         }
         PartitionSharing.Receipt receipt = new PartitionSharing.Receipt(ballot, report.round);
         return transport
-                .send(new FeedRequest.Acknowledge(partition, planHash, source, receipt))
+                .send(new LinkRequest.Acknowledge(partition, planHash, source, receipt))
                 .onSuccess(done -> acknowledged.put(partition, ballot))
                 .mapEmpty();
     }

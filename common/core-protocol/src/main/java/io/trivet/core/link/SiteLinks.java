@@ -2,9 +2,9 @@ package io.trivet.core.link;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class SiteLinks {
     /** @param cluster the identity by which a plan names this cluster */
     public record LocalSite(String cluster, int partitions) {
         public static LocalSite of(ClusterMap map) {
-            return new LocalSite(SiteProposal.identityOf(map), map.partitions().size());
+            return new LocalSite(ProposedPlan.identityOf(map), map.partitions().size());
         }
     }
 
@@ -66,7 +66,7 @@ public final class SiteLinks {
         return FutureSequence.forEachInBatches(
                         all,
                         partition -> transport
-                                .send(new FeedRequest.Install(partition, plan, self))
+                                .send(new LinkRequest.Install(partition, plan, self))
                                 .mapEmpty())
                 .onSuccess(installed -> {
                     running = plan;

@@ -2,10 +2,10 @@ package io.trivet.core.link;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.StepClient;
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
@@ -92,7 +92,7 @@ public final class Gateway {
     }
 
     /** Runs a step for a leader that resolves an intent. See {@link StepClient}. */
-    public Future<StepOutcome> sendStep(Bytes key, TransactionStep step) {
+    public Future<StepReply> sendStep(Bytes key, TransactionStep step) {
         return submit(GatewayRequest.of(key, step))
                 .compose(result -> result instanceof GatewayResult.Stepped stepped
                         ? Future.succeededFuture(stepped.outcome())
@@ -139,7 +139,7 @@ public final class Gateway {
         suspects.onResponse(attempt.worker());
         boolean served = response.outcome() instanceof OperationOutcome.Done
                 || response.outcome() instanceof OperationOutcome.Found
-                || response.outcome() instanceof StepOutcome;
+                || response.outcome() instanceof StepReply;
         if (served) {
             recordLatency(attempt);
         }

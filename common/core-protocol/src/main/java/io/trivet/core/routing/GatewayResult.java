@@ -1,6 +1,6 @@
 package io.trivet.core.routing;
 
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
@@ -23,7 +23,7 @@ public sealed interface GatewayResult {
     record Found(OperationId id, int worker, Optional<Row> row) implements Served {}
 
     /** A leader has run a step of a transaction. */
-    record Stepped(OperationId id, int worker, StepOutcome outcome) implements Served {}
+    record Stepped(OperationId id, int worker, StepReply outcome) implements Served {}
 
     /** A read with a size limit found a longer value. */
     record TooLarge(OperationId id, int size) implements GatewayResult {}

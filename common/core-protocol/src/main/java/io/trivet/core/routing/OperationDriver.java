@@ -4,7 +4,7 @@ import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
@@ -161,7 +161,7 @@ final class OperationDriver {
         }
         if (outcome instanceof OperationOutcome.Found found) {
             finish(new GatewayResult.Found(retrySafety.id(), attempt.worker(), found.row()));
-        } else if (outcome instanceof StepOutcome step) {
+        } else if (outcome instanceof StepReply step) {
             finish(new GatewayResult.Stepped(retrySafety.id(), attempt.worker(), step));
         } else if (outcome instanceof OperationOutcome.TooLarge large) {
             finish(new GatewayResult.TooLarge(retrySafety.id(), large.size()));

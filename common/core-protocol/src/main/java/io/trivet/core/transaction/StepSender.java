@@ -1,7 +1,7 @@
 package io.trivet.core.transaction;
 
-import io.trivet.core.consensus.protocol.StepOutcome;
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -82,7 +82,7 @@ final class StepSender {
                 .mapEmpty();
     }
 
-    static <T extends StepOutcome> T outcome(GatewayResult result, Class<T> type) {
+    static <T extends StepReply> T outcome(GatewayResult result, Class<T> type) {
         return type.cast(((GatewayResult.Stepped) result).outcome());
     }
 

@@ -1,19 +1,19 @@
 package io.trivet.core.transaction;
 
-import io.trivet.core.consensus.protocol.StepOutcome.Ended;
-import io.trivet.core.consensus.protocol.StepOutcome.Fate;
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply.Ended;
+import io.trivet.core.consensus.protocol.StepReply.Fate;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.TransactionStep.Decide;
 import io.trivet.core.data.TransactionStep.Inspect;
 import io.trivet.core.data.TransactionStep.Query;
 import io.trivet.core.data.TransactionStep.Resolve;
 import io.trivet.core.data.TransactionStep.WriteIntent;
-import io.trivet.core.data.Verdict;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayResult;
 import io.vertx.core.Future;
@@ -30,7 +30,7 @@ import java.util.Optional;
  *   <li>Write the anchor's intent.
  *   <li>Write the other intents, and read the remaining keys.
  *   <li>Read the remaining keys again.
- *   <li>Send the verdict to the anchor, whose leader then applies the intents.
+ *   <li>Send the decision to the anchor, whose leader then applies the intents.
  * </ol>
  *
  * <p>The transaction takes effect between steps 2 and 3. At that moment, all intents exist and all reads are valid.
@@ -63,7 +63,7 @@ final class TransactionAttempt {
     /** Returns empty if this attempt has certainly changed nothing, and another one should follow. */
     Future<Optional<TransactionOutcome>> run() {
         if (claimed.isEmpty()) {
-            return observeOtherKeys(Optional.empty()).map(verdict -> verdict.map(this::result));
+            return observeOtherKeys(Optional.empty()).map(decision -> decision.map(this::result));
         }
         Bytes anchor = claimed.get(0);
         return steps.send(anchor, writeIntent(anchor, Optional.empty())).compose(first -> {
@@ -97,7 +97,7 @@ final class TransactionAttempt {
     }
 
     /** Steps 2 and 3. A single key needs no first read, because the transaction can take effect at its only read. */
-    private Future<Optional<Verdict>> observeOtherKeys(Optional<Intent.Name> anchor) {
+    private Future<Optional<Decision>> observeOtherKeys(Optional<Intent.Name> anchor) {
         Map<Bytes, Observed> before = new HashMap<>();
         Future<Void> intents = steps.observe(otherClaimedKeys(), key -> writeIntent(key, anchor), seen);
         Future<Void> first = steps.observe(
@@ -109,7 +109,7 @@ final class TransactionAttempt {
                         both -> steps.observe(inspected, key -> new Inspect(plan.query(key), anchor.isPresent()), seen))
                 .map(second -> {
                     readsChanged = before.keySet().stream().anyMatch(key -> isChanged(before.get(key), seen.get(key)));
-                    return readsChanged ? Optional.empty() : plan.verdict(seen);
+                    return readsChanged ? Optional.empty() : plan.decision(seen);
                 });
     }
 
@@ -119,7 +119,7 @@ final class TransactionAttempt {
     }
 
     /** Step 4. A transaction without writes aborts. If that removes its anchor, all its intents were still there. */
-    private Future<Optional<TransactionOutcome>> decide(Optional<Verdict> verdict) {
+    private Future<Optional<TransactionOutcome>> decide(Optional<Decision> decision) {
         Intent.Name anchor = nameAt(claimed.get(0));
         List<Intent.Name> others = otherClaimedKeys().stream()
                 .filter(seen::containsKey)
@@ -127,9 +127,9 @@ final class TransactionAttempt {
                 .toList();
         // The gateway may repeat the transaction with a higher limit, so the anchor must not remember this one.
         boolean remembered = plan.write(anchor.key()).isPresent()
-                && verdict.filter(known -> known.kind() != Verdict.Kind.RESULT_TOO_LARGE)
+                && decision.filter(known -> known.kind() != Decision.Kind.RESULT_TOO_LARGE)
                         .isPresent();
-        Decide decide = remembered ? new Decide(anchor.stamp(), verdict, others) : Decide.abort(anchor.stamp());
+        Decide decide = remembered ? new Decide(anchor.stamp(), decision, others) : Decide.abort(anchor.stamp());
         return steps.send(anchor.key(), decide).map(answer -> {
             Ended ended = StepSender.outcome(answer, Ended.class);
             if (ended.fate() != Fate.COMMITTING) {
@@ -145,37 +145,37 @@ final class TransactionAttempt {
                             && ended.decision()
                                     .filter(own -> own.intent().equals(anchor.stamp()))
                                     .isPresent();
-            return verdict.filter(any -> confirmed).map(this::result);
+            return decision.filter(any -> confirmed).map(this::result);
         });
     }
 
-    private TransactionOutcome result(Verdict verdict) {
+    private TransactionOutcome result(Decision decision) {
         Map<Bytes, Row> reads = new HashMap<>();
-        if (verdict.kind() != Verdict.Kind.RESULT_TOO_LARGE) {
+        if (decision.kind() != Decision.Kind.RESULT_TOO_LARGE) {
             seen.forEach((key, observed) -> observed.row().ifPresent(row -> reads.put(key, row)));
         }
-        return new TransactionOutcome.Decided(steps.id(), verdict, reads, replies(verdict), false, options.number);
+        return new TransactionOutcome.Decided(steps.id(), decision, reads, replies(decision), false, options.number);
     }
 
-    private Map<Bytes, WriteReply> replies(Verdict verdict) {
+    private Map<Bytes, WriteReply> replies(Decision decision) {
         Map<Bytes, WriteReply> replies = new HashMap<>();
-        for (Bytes key : verdict.isCommitted() ? plan.writtenKeys() : List.<Bytes>of()) {
+        for (Bytes key : decision.isCommitted() ? plan.writtenKeys() : List.<Bytes>of()) {
             Optional.ofNullable(seen.get(key)).flatMap(Observed::reply).ifPresent(reply -> replies.put(key, reply));
         }
         return replies;
     }
 
-    /** The verdict is certain, so a key that does not answer only leaves its result out. */
+    /** The decision is certain, so a key that does not answer only leaves its result out. */
     private Future<TransactionOutcome> replay(WriteReply recorded) {
         if (recorded.kind() == WriteReply.Kind.ANOTHER_REQUEST) {
             return Future.succeededFuture(new TransactionOutcome.IdReused(steps.id()));
         }
-        Verdict verdict = Decision.of(recorded).verdict();
+        Decision decision = StoredDecision.of(recorded).decision();
         return steps.observe(
-                        verdict.isCommitted() ? plan.writtenKeys() : List.of(),
+                        decision.isCommitted() ? plan.writtenKeys() : List.of(),
                         key -> new Inspect(Query.NOTHING, false),
                         seen)
                 .transform(any -> Future.succeededFuture(new TransactionOutcome.Decided(
-                        steps.id(), verdict, Map.of(), replies(verdict), true, options.number)));
+                        steps.id(), decision, Map.of(), replies(decision), true, options.number)));
     }
 }

@@ -1,11 +1,11 @@
 package io.trivet.core.transaction;
 
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
+import io.trivet.core.data.Decision;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.TransactionStep.Query;
-import io.trivet.core.data.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Sorts a transaction by its keys, and finds the verdict from what their leaders have observed. */
+/** Sorts a transaction by its keys, and finds the decision from what their leaders have observed. */
 final class TransactionPlan {
     private final TransactionRequest request;
     private final Map<Bytes, List<Integer>> conditionsByKey = new HashMap<>();
@@ -65,42 +65,42 @@ final class TransactionPlan {
     }
 
     /** Returns empty if a value was left out although all values fit. The next attempt then gets fitting shares. */
-    Optional<Verdict> verdict(Map<Bytes, Observed> seen) {
+    Optional<Decision> decision(Map<Bytes, Observed> seen) {
         long free = request.maxReadBytes()
                 - maxValueBytes.keySet().stream()
                         .mapToLong(key -> seen.get(key).size())
                         .sum();
         if (free < 0) {
-            return Optional.of(new Verdict(Verdict.Kind.RESULT_TOO_LARGE, 0));
+            return Optional.of(new Decision(Decision.Kind.RESULT_TOO_LARGE, 0));
         }
         if (maxValueBytes.entrySet().stream()
                 .anyMatch(get -> seen.get(get.getKey()).size() > get.getValue())) {
             maxValueBytes.replaceAll((key, share) -> seen.get(key).size() + (int) (free / maxValueBytes.size()));
             return Optional.empty();
         }
-        return Optional.of(failedCondition(seen).or(() -> failedWrite(seen)).orElse(Verdict.COMMITTED));
+        return Optional.of(failedCondition(seen).or(() -> failedWrite(seen)).orElse(Decision.COMMITTED));
     }
 
-    private Optional<Verdict> failedCondition(Map<Bytes, Observed> seen) {
+    private Optional<Decision> failedCondition(Map<Bytes, Observed> seen) {
         return conditionsByKey.entrySet().stream()
                 .filter(each -> seen.get(each.getKey()).failedCondition() != Observed.NO_FAILURE)
                 .map(each -> each.getValue().get(seen.get(each.getKey()).failedCondition()))
                 .min(Comparator.naturalOrder())
-                .map(index -> new Verdict(Verdict.Kind.CONDITION_FAILED, index));
+                .map(index -> new Decision(Decision.Kind.CONDITION_FAILED, index));
     }
 
     /** The delete of an absent key does nothing. */
-    private Optional<Verdict> failedWrite(Map<Bytes, Observed> seen) {
+    private Optional<Decision> failedWrite(Map<Bytes, Observed> seen) {
         return writes.entrySet().stream()
                 .flatMap(write -> switch (seen.get(write.getKey())
                         .reply()
                         .orElseThrow()
                         .kind()) {
-                    case NOT_A_NUMBER -> Stream.of(new Verdict(Verdict.Kind.NOT_A_NUMBER, write.getValue()));
-                    case LIMIT_EXCEEDED -> Stream.of(new Verdict(Verdict.Kind.LIMIT_EXCEEDED, write.getValue()));
-                    case NOT_AT_HOME -> Stream.of(new Verdict(Verdict.Kind.NOT_AT_HOME, write.getValue()));
-                    default -> Stream.<Verdict>empty();
+                    case NOT_A_NUMBER -> Stream.of(new Decision(Decision.Kind.NOT_A_NUMBER, write.getValue()));
+                    case LIMIT_EXCEEDED -> Stream.of(new Decision(Decision.Kind.LIMIT_EXCEEDED, write.getValue()));
+                    case NOT_AT_HOME -> Stream.of(new Decision(Decision.Kind.NOT_AT_HOME, write.getValue()));
+                    default -> Stream.<Decision>empty();
                 })
-                .min(Comparator.comparingInt(Verdict::index));
+                .min(Comparator.comparingInt(Decision::index));
     }
 }

@@ -19,7 +19,7 @@ final class ChangeBuffer {
     /** The sequence number of changes found by a scan. It sorts before all live changes. */
     private static final long SCANNED_SEQUENCE = 0;
 
-    private final ChangeFeed.Limits limits;
+    private final WatchFeed.Limits limits;
     private final Ballot firstBallot;
     private final Map<Bytes, NumberedChange> changes = new LinkedHashMap<>();
     private Ballot lastBallot;
@@ -51,7 +51,7 @@ final class ChangeBuffer {
     /**
      * @param sequence must exceed all earlier numbers of the lane, so that no position of an older buffer matches
      */
-    ChangeBuffer(ChangeFeed.Limits limits, Ballot ballot, long sequence) {
+    ChangeBuffer(WatchFeed.Limits limits, Ballot ballot, long sequence) {
         this.limits = limits;
         this.firstBallot = ballot;
         this.lastBallot = ballot;

@@ -20,7 +20,7 @@ final class ChangePoller {
     private static final long LONG_POLL_MILLIS = 5_000;
     private static final long GRACE_MILLIS = 1_000;
 
-    private final ChangeSource source;
+    private final WatchFeedClient source;
     private final Consumer<PartitionChanges> listener;
     private final Map<Integer, WatchPosition> positions = new TreeMap<>();
     private final Map<String, OpenPoll> openPolls = new HashMap<>();
@@ -30,7 +30,7 @@ final class ChangePoller {
 
     private record OpenPoll(List<Integer> partitions, boolean includeValues) {}
 
-    ChangePoller(ChangeSource source, Consumer<PartitionChanges> listener) {
+    ChangePoller(WatchFeedClient source, Consumer<PartitionChanges> listener) {
         this.source = source;
         this.listener = listener;
     }

@@ -13,7 +13,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class MissedChangeScan {
     private final Leadership leadership;
     private final KeyCache cache;
     private final Ballot since;
-    private final ChangeFeed.Limits limits;
+    private final WatchFeed.Limits limits;
     private final Map<Bytes, Change> found = new TreeMap<>();
 
     MissedChangeScan(
@@ -45,7 +45,7 @@ final class MissedChangeScan {
             Leadership leadership,
             KeyCache cache,
             Ballot since,
-            ChangeFeed.Limits limits) {
+            WatchFeed.Limits limits) {
         this.replicas = replicas;
         this.partition = partition;
         this.leadership = leadership;

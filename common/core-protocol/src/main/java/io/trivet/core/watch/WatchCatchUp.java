@@ -23,7 +23,7 @@ final class WatchCatchUp {
 
     private static final long TIMEOUT_MILLIS = 3_000;
 
-    private final ChangeSource source;
+    private final WatchFeedClient source;
     private final ChangePoller poller;
     private final Scheduler scheduler;
     private final Set<WatchSession> waiting = new LinkedHashSet<>();
@@ -32,7 +32,7 @@ final class WatchCatchUp {
 
     private int openPolls;
 
-    WatchCatchUp(ChangeSource source, ChangePoller poller, Scheduler scheduler) {
+    WatchCatchUp(WatchFeedClient source, ChangePoller poller, Scheduler scheduler) {
         this.source = source;
         this.poller = poller;
         this.scheduler = scheduler;

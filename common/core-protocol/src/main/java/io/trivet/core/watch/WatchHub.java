@@ -30,7 +30,7 @@ public final class WatchHub {
 
     private static final long LINGER_MILLIS = 30_000;
 
-    private final ChangeSource source;
+    private final WatchFeedClient source;
     private final Scheduler scheduler;
     private final Settings settings;
     private final ChangePoller poller;
@@ -55,7 +55,7 @@ public final class WatchHub {
     /** The watcher limit of a hub, and the interval between its keep-alive events. */
     public record Settings(int maxWatchers, long keepAliveMillis) {}
 
-    public WatchHub(ChangeSource source, Scheduler scheduler, Settings settings) {
+    public WatchHub(WatchFeedClient source, Scheduler scheduler, Settings settings) {
         this.source = source;
         this.scheduler = scheduler;
         this.settings = settings;

@@ -33,7 +33,7 @@ final class WatchedKeyExpiry {
 
     private record Interest(PrefixSet prefixes, long untilMillis) {}
 
-    WatchedKeyExpiry(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas, ChangeFeed.Limits limits) {
+    WatchedKeyExpiry(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas, WatchFeed.Limits limits) {
         this.scheduler = scheduler;
         this.replicas = replicas;
         this.capacity = Math.max(1, Math.min(limits.maxKeys(), limits.maxBytes() / MAX_KEY_BYTES));

@@ -41,7 +41,7 @@ class PurgeWatermarkTest {
     void coversTheDecisionsOfTransactions() {
         KeyState state = tombstone(recent(10, 5), CLOCK)
                 .state()
-                .withTransactions(new TransactionState(Optional.empty(), recent(70, 60)));
+                .withTransactions(new IntentAndDecisions(Optional.empty(), recent(70, 60)));
         assertEquals(
                 OperationId.of(70, 0, 0),
                 WATERMARK.covering(new Row(STAMP, state)).newestId());

@@ -35,11 +35,11 @@ final class RowFormatTest {
         file.addEach(
                 through(
                         decision -> rowWith(decision.toReply()),
-                        row -> Decision.of(
+                        row -> StoredDecision.of(
                                 row.state().recent().operations().get(0).reply())),
                 "decision",
-                Verdict.Kind.values(),
-                kind -> new Decision(STAMP, new Verdict(kind, 4)));
+                Decision.Kind.values(),
+                kind -> new StoredDecision(STAMP, new Decision(kind, 4)));
         file.add(
                 through(
                         watermark -> new Row(STAMP, watermark.toState(TIME)),

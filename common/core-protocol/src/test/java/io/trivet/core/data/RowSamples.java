@@ -132,7 +132,7 @@ public class RowSamples {
         return new Row(
                 stamp,
                 random.nextInt(4) == 0
-                        ? state.withTransactions(new TransactionState(optional(this::intent), recent()))
+                        ? state.withTransactions(new IntentAndDecisions(optional(this::intent), recent()))
                         : state);
     }
 
@@ -155,8 +155,8 @@ public class RowSamples {
         return new Intent.Name(bytes(), stamp());
     }
 
-    public Verdict verdict() {
-        return new Verdict(Verdict.Kind.values()[random.nextInt(Verdict.Kind.values().length)], natural());
+    public Decision decision() {
+        return new Decision(Decision.Kind.values()[random.nextInt(Decision.Kind.values().length)], natural());
     }
 
     private TransactionStep.Query query(Bytes key) {
@@ -183,7 +183,7 @@ public class RowSamples {
                         optional(() -> new Operation.Action.Put(bytes(), text(), number())),
                         query(key)),
                 () -> new TransactionStep.Inspect(query(key), random.nextBoolean()),
-                () -> new TransactionStep.Decide(stamp(), optional(this::verdict), listOf(2, this::intentName)),
+                () -> new TransactionStep.Decide(stamp(), optional(this::decision), listOf(2, this::intentName)),
                 () -> new TransactionStep.Resolve(stamp(), random.nextBoolean()),
                 Operation.Action.Get::new,
                 () -> new Operation.Action.Get(random.nextInt(100), true),

@@ -9,7 +9,7 @@ import static io.trivet.fixture.FixedValues.US;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.sites.SiteCodec;
+import io.trivet.core.sharing.SiteCodec;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import io.vertx.core.Future;
@@ -37,11 +37,12 @@ final class LinkFormatTest {
         file.add(
                 format(LinkCodec::writePull, LinkCodec::readPull),
                 "pull",
-                new PullSource.Request(5, -1, EU, "cluster-a", US, List.of(FeedCursor.START, CURSOR)));
+                new PullResponder.Request(5, -1, EU, "cluster-a", US, List.of(PullCursor.START, CURSOR)));
         file.add(
                 format(LinkCodec::writePulled, LinkCodec::readPulled),
                 "pulled",
-                new PullSource.Response(12, List.of(BALLOT), 128, new TreeMap<>(Map.of(3, PAGE)), Optional.of("late")));
+                new PullResponder.Response(
+                        12, List.of(BALLOT), 128, new TreeMap<>(Map.of(3, PAGE)), Optional.of("late")));
         file.add(
                 format((out, progress) -> progress.write(out), LinkProgress::read),
                 "progress",
@@ -56,7 +57,7 @@ final class LinkFormatTest {
                         Optional.of("obstacle"),
                         List.of(new SiteReport.Link(US, state, TIME - 1, Optional.of("error")))));
         file.addResult("keys-of-records", keysOfRecords());
-        file.verify(PullSource.Request.class, PullSource.Response.class, LinkProgress.class, SiteReport.class);
+        file.verify(PullResponder.Request.class, PullResponder.Response.class, LinkProgress.class, SiteReport.class);
     }
 
     private static List<String> keysOfRecords() {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.sites.SiteId;
+import io.trivet.core.sharing.SiteId;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class SiteRecordsTest {
 
     private static String store(int partitions, int keyBytes) {
         Optional<Bytes> key = Optional.of(Bytes.of(new byte[keyBytes]));
-        FeedCursor cursor = new FeedCursor(Ballot.NONE, Ballot.NONE, 0, key, Optional.empty());
+        PullCursor cursor = new PullCursor(Ballot.NONE, Ballot.NONE, 0, key, Optional.empty());
         LinkProgress progress =
                 new LinkProgress(1, 1, Collections.nCopies(partitions, new LinkProgress.Position(cursor, 1)));
         SiteRecords records = new SiteRecords(request -> Future.failedFuture("sent"));

@@ -18,7 +18,7 @@ class ChangeBufferTest {
     private static final Ballot NEXT = Ballot.of(2, 1, 2);
     private static final Ballot LATER = Ballot.of(3, 1, 3);
     private static final int PLENTY = 1 << 20;
-    private static final ChangeFeed.Limits THREE = new ChangeFeed.Limits(3, PLENTY, 0);
+    private static final WatchFeed.Limits THREE = new WatchFeed.Limits(3, PLENTY, 0);
 
     private final ChangeBuffer buffer = new ChangeBuffer(THREE, OWN, 10);
 
@@ -156,7 +156,7 @@ class ChangeBufferTest {
 
     @Test
     void evictsBySize() {
-        ChangeBuffer small = new ChangeBuffer(new ChangeFeed.Limits(100, 200, 0), OWN, 10);
+        ChangeBuffer small = new ChangeBuffer(new WatchFeed.Limits(100, 200, 0), OWN, 10);
         for (int sequence = 11; sequence < 50; sequence++) {
             small.add(sequence, change("key" + sequence, OWN, sequence));
         }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** A fake lane that leads all partitions. It responds after a millisecond, or when a key changes. */
-final class FakeChangeSource implements ChangeSource {
+final class FakeChangeSource implements WatchFeedClient {
     static final int NO_PARTITION = -1;
     static final int PARTITIONS = 20;
 

@@ -1,7 +1,7 @@
 package io.trivet.http.backend;
 
 import io.trivet.core.backup.BackupTransport;
-import io.trivet.core.link.FeedTransport;
+import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
@@ -42,7 +42,7 @@ public record Backend(
     }
 
     /** The requests for whole partitions. */
-    public record LeaderCalls(BackupTransport backups, FeedTransport feeds) {}
+    public record LeaderCalls(BackupTransport backups, LinkRequestClient linkRequests) {}
 
     /** The two ways to read and write keys. */
     public record GatewayCalls(Operations operations, Transactions transactions) {}

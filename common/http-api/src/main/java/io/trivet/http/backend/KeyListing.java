@@ -4,7 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sharing.SharedKeyRules;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public interface KeyListing {
 
         /** Returns the number of further versions from linked sites. It is 0 unless the query asked for values. */
         public long conflicts(long wallClockMillis) {
-            return SharedKey.conflicts(payload.shared(), wallClockMillis);
+            return SharedKeyRules.conflicts(payload.shared(), wallClockMillis);
         }
     }
 

@@ -6,7 +6,7 @@ import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;

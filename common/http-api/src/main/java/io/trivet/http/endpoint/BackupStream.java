@@ -7,7 +7,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.link.LinkException;
-import io.trivet.core.sites.Version;
+import io.trivet.core.sharing.Version;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -2,11 +2,11 @@ package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.Verdict;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.WorkerSet;
@@ -116,7 +116,7 @@ public final class LargeValueClassifier
         return queueIfLarge(transaction, small, transaction.timeoutMillis()).compose(result -> {
             boolean needsMore = small < limit
                     && result instanceof TransactionOutcome.Decided decided
-                    && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE;
+                    && decided.decision().kind() == Decision.Kind.RESULT_TOO_LARGE;
             return needsMore
                     ? fetch(
                             reads,

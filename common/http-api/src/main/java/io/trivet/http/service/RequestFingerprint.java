@@ -30,7 +30,7 @@ public final class RequestFingerprint {
         return new RequestFingerprint(0).add(key).add(action).add(condition).toInt() & ~TRANSACTION_BIT;
     }
 
-    /** The order counts, because a verdict names conditions and operations by their positions. */
+    /** The order counts, because a decision names conditions and operations by their positions. */
     public static int of(List<Condition> conditions, List<TransactionRequest.Item> operations) {
         RequestFingerprint fingerprint = new RequestFingerprint(1).add(conditions.size());
         for (Condition condition : conditions) {

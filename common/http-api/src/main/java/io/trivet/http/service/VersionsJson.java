@@ -1,8 +1,8 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.KeyState;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SharedRow;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SharedRow;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -16,7 +16,7 @@ public final class VersionsJson {
     private VersionsJson() {}
 
     public static JsonObject clock(KeyState state) {
-        return SharedKey.storedRow(state)
+        return SharedKeyRules.storedRow(state)
                 .map(VersionsJson::clock)
                 .orElseGet(() -> JsonObject.of(LOCAL_SITE, state.fencingNumber()));
     }
@@ -28,7 +28,7 @@ public final class VersionsJson {
     }
 
     static void addHeaders(ApiResponse response, KeyState state) {
-        Optional<SharedRow> shared = SharedKey.storedRow(state);
+        Optional<SharedRow> shared = SharedKeyRules.storedRow(state);
         if (shared.isEmpty()) {
             // The common case skips the JSON encoder.
             response.withHeader(ApiHeaders.CLOCK, "{\"" + LOCAL_SITE + "\":" + state.fencingNumber() + "}");
@@ -44,7 +44,7 @@ public final class VersionsJson {
     /** The key must have a value. The latest version comes first. */
     static JsonArray toJson(KeyState state) {
         JsonArray versions = new JsonArray();
-        SharedKey.storedRow(state)
+        SharedKeyRules.storedRow(state)
                 .ifPresentOrElse(
                         row -> row.versions()
                                 .forEach(version -> versions.add(

@@ -3,9 +3,9 @@ package io.trivet.http.site;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.http.backend.KeyListing;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -20,11 +20,11 @@ final class ExistingKeyCheck {
 
     private final KeyListing listing;
     private final Scheduler scheduler;
-    private final SiteProposal proposal;
+    private final ProposedPlan proposal;
     private final boolean keepKeys;
     private final long deadline;
 
-    ExistingKeyCheck(KeyListing listing, Scheduler scheduler, SiteProposal proposal, boolean keepKeys) {
+    ExistingKeyCheck(KeyListing listing, Scheduler scheduler, ProposedPlan proposal, boolean keepKeys) {
         this.listing = listing;
         this.scheduler = scheduler;
         this.proposal = proposal;
@@ -62,7 +62,7 @@ final class ExistingKeyCheck {
             return Optional.empty();
         }
         for (KeyListing.Item item : page.items()) {
-            if (item.size() > SharedKey.MAX_BYTES_WITHOUT_HOME) {
+            if (item.size() > SharedKeyRules.MAX_BYTES_WITHOUT_HOME) {
                 throw refusal(
                         "The value of '" + item.key().text()
                                 + "' exceeds the 256 KiB that a prefix without a home allows",

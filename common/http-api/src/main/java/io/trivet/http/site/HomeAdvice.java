@@ -2,10 +2,10 @@ package io.trivet.http.site;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.SiteRecords;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
@@ -81,7 +81,7 @@ public final class HomeAdvice {
                 .orElse(declined);
     }
 
-    private static ProblemException explain(ProblemException declined, SitePlan.Prefix prefix, SiteProposal proposal) {
+    private static ProblemException explain(ProblemException declined, SitePlan.Prefix prefix, ProposedPlan proposal) {
         String subject = "The shared prefix '" + prefix.start().text() + "'";
         if (prefix.home().isEmpty()) {
             return declined.as(

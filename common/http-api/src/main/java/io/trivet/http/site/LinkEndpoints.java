@@ -5,12 +5,12 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.LinkSettings;
-import io.trivet.core.link.PullSource;
+import io.trivet.core.link.PullResponder;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -60,13 +60,13 @@ public final class LinkEndpoints {
         requireKnownFormat(request);
         SiteLinks.LocalSite site = SiteAccess.local(backend);
         // A pull that was meant for a larger site must still learn that its URL is wrong.
-        PullSource.Request pull = parse(request.body(), site.partitions() + SPARE_CURSORS);
+        PullResponder.Request pull = parse(request.body(), site.partitions() + SPARE_CURSORS);
         return records.offer()
                 .compose(stored -> {
                     check(pull, stored.value().plan(), site, request.caller());
                     request.ticket().reserveResponse(LinkSettings.DEFAULTS.pullBytes());
                     long deadline = scheduler.nowMillis() + MAX_READ_MILLIS;
-                    return new PullSource(records, backend.leaders().feeds(), site, LinkSettings.DEFAULTS)
+                    return new PullResponder(records, backend.leaders().linkRequests(), site, LinkSettings.DEFAULTS)
                             .pull(pull, () -> scheduler.nowMillis() > deadline);
                 })
                 .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
@@ -87,7 +87,7 @@ public final class LinkEndpoints {
         }
     }
 
-    private static PullSource.Request parse(byte[] body, int maxCursors) {
+    private static PullResponder.Request parse(byte[] body, int maxCursors) {
         try {
             return SiteCodec.decode(Bytes.of(body), in -> LinkCodec.readPull(in.allowElements(maxCursors)));
         } catch (IllegalArgumentException malformed) {
@@ -95,7 +95,7 @@ public final class LinkEndpoints {
         }
     }
 
-    private static void check(PullSource.Request pull, SitePlan plan, SiteLinks.LocalSite site, Caller caller) {
+    private static void check(PullResponder.Request pull, SitePlan plan, SiteLinks.LocalSite site, Caller caller) {
         if (!pull.cluster().equals(site.cluster())) {
             throw new ProblemException(
                     ProblemType.PLAN_REFUSED,

@@ -1,6 +1,6 @@
 package io.trivet.http.site;
 
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.ProposedPlan;
 import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.RequestFieldParser;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the JSON of a plan. {@link SiteProposal#checkAfter} checks whether it makes sense. */
+/** Reads the JSON of a plan. {@link ProposedPlan#checkAfter} checks whether it makes sense. */
 final class PlanParser {
     private static final int MAX_URLS = 10;
     private static final int MAX_PORT = 65_535;
@@ -40,8 +40,8 @@ final class PlanParser {
         }
     }
 
-    SiteProposal toProposal(String self, String cluster) {
-        return new SiteProposal(self, cluster, urls, homes);
+    ProposedPlan toProposal(String self, String cluster) {
+        return new ProposedPlan(self, cluster, urls, homes);
     }
 
     private void readUrls(JsonReader in, String site) throws IOException {

@@ -5,7 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkException;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
-import io.trivet.core.sites.SiteOffer;
+import io.trivet.core.sharing.SiteOffer;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.ProblemException;

@@ -2,10 +2,10 @@ package io.trivet.http.site;
 
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.http.backend.Backend;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -36,7 +36,7 @@ public final class SiteStatus {
 
     static JsonObject toJson(SiteOffer offer, SiteReport report, long wallClockMillis) {
         SitePlan plan = offer.plan();
-        SiteProposal proposal = offer.proposal();
+        ProposedPlan proposal = offer.proposal();
         boolean active = report.confirms(offer);
         if (offer.equals(SiteOffer.NONE) || active && plan.isEmpty()) {
             return JsonObject.of("state", "none", "links", new JsonArray());

@@ -93,7 +93,7 @@ public final class TransactionEndpoint implements Endpoint {
         operations.forEach(item -> caller.require(item.key(), item.action()));
 
         User user = caller.user();
-        // A replay can reveal a verdict about keys that this user may not read, so bind the fingerprint to the user.
+        // A replay can reveal a decision about keys that this user may not read, so bind the fingerprint to the user.
         boolean readsAll = user.read().covers(Bytes.EMPTY);
         int fingerprint = RequestFingerprint.of(parsed.conditions(), operations);
         Optional<OperationId> id = idempotencyKey

@@ -47,7 +47,7 @@ public final class TransactionMetrics {
         if (result instanceof TransactionOutcome.Decided decided) {
             return decided.replayed()
                     ? Outcome.REPLAYED
-                    : decided.verdict().isCommitted() ? Outcome.COMMITTED : Outcome.DECLINED;
+                    : decided.decision().isCommitted() ? Outcome.COMMITTED : Outcome.DECLINED;
         }
         return result instanceof TransactionOutcome.Undecided undecided
                         && undecided.result() instanceof GatewayResult.Unknown

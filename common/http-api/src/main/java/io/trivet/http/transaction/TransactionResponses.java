@@ -45,7 +45,7 @@ final class TransactionResponses {
         if (!(result instanceof Decided decided)) {
             throw OutcomeMapper.withId(OutcomeMapper.idReused(), idOf(result));
         }
-        if (!decided.verdict().isCommitted()) {
+        if (!decided.decision().isCommitted()) {
             throw OutcomeMapper.withId(declined(transaction, decided), decided.id())
                     .withField(REPLAYED, decided.replayed());
         }
@@ -90,8 +90,8 @@ final class TransactionResponses {
     }
 
     private static ProblemException declined(TransactionRequest transaction, Decided decided) {
-        int index = decided.verdict().index();
-        return switch (decided.verdict().kind()) {
+        int index = decided.decision().index();
+        return switch (decided.decision().kind()) {
             case CONDITION_FAILED ->
                 new ProblemException(
                                 ProblemType.PRECONDITION_FAILED,

@@ -1,8 +1,8 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.backup.BackupSettings;
-import io.trivet.core.backup.LaneBackups;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,7 +14,7 @@ final class BackupWorkload {
 
     private final SeededRandom random;
     private final BackupSettings settings;
-    private final long notedBytes;
+    private final long outdatedBytes;
     private long lastFloor;
     private boolean completeAfterHealing;
 
@@ -22,11 +22,11 @@ final class BackupWorkload {
         this.random = random;
         this.settings =
                 new BackupSettings(random.between(1, 3), 60, random.between(10, 80), random.between(5, 100), 10, 1_000);
-        this.notedBytes = random.oneIn(5) ? 400 : LaneBackups.DEFAULT_NOTED_BYTES;
+        this.outdatedBytes = random.oneIn(5) ? 400 : BackupRequestHandler.DEFAULT_OUTDATED_BYTES;
     }
 
-    LaneBackups newLaneBackups(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas) {
-        return new LaneBackups(scheduler, replicas, notedBytes);
+    BackupRequestHandler newLaneBackups(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas) {
+        return new BackupRequestHandler(scheduler, replicas, outdatedBytes);
     }
 
     void start(SimCluster cluster) {

@@ -6,16 +6,16 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.link.LinkProgress;
-import io.trivet.core.link.PullSource;
+import io.trivet.core.link.PullResponder;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteCodec;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.VectorClock;
-import io.trivet.core.sites.Version;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.sharing.VectorClock;
+import io.trivet.core.sharing.Version;
 import io.trivet.fixture.SimWallClock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,7 +97,7 @@ final class SharedRowCheck {
     }
 
     /** The rows of this response may be merged from now on. */
-    void onOffered(SimSite site, PullSource.Response response) {
+    void onOffered(SimSite site, PullResponder.Response response) {
         response.pages().values().forEach(page -> page.rows().forEach((key, row) -> offer(site, key, row)));
     }
 
@@ -163,7 +163,7 @@ final class SharedRowCheck {
     }
 
     private static boolean isUnsharedTombstone(Row row) {
-        return row.isTombstone() && SharedKey.storedRow(row.state()).isEmpty();
+        return row.isTombstone() && SharedKeyRules.storedRow(row.state()).isEmpty();
     }
 
     private boolean mayBeRemoved(Bytes key, Version version) {

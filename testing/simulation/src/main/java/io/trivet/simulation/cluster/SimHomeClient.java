@@ -6,7 +6,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.vertx.core.Future;
@@ -162,7 +162,7 @@ final class SimHomeClient {
         items.add(new TransactionRequest.Item(LOCAL, new Operation.Action.Put(run.nextValue(), "", 0)));
         return gateway.submit(new TransactionRequest(conditions, items, 0, 0, 700, Optional.empty()))
                 .map(outcome -> outcome instanceof TransactionOutcome.Decided decided
-                                && decided.verdict().isCommitted()
+                                && decided.decision().isCommitted()
                         ? Optional.of(decided)
                         : Optional.empty());
     }

@@ -1,8 +1,8 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.backup.BackupResponse;
-import io.trivet.core.backup.LaneBackups;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -10,21 +10,21 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.TransactionStep;
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
-import io.trivet.core.link.LaneFeeds;
+import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.LinkRequestHandler;
+import io.trivet.core.link.PullPage;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
-import io.trivet.core.watch.ChangeFeed;
 import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.simulation.world.SimStore;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
@@ -42,9 +42,9 @@ final class SimLane implements StallDetectingStorage.Listener {
     private final SimCluster cluster;
     private final SimWorkerProcess process;
     private final int index;
-    private final Optional<ChangeFeed> changeFeed;
-    private final Optional<LaneBackups> backups;
-    private final Optional<LaneFeeds> feeds;
+    private final Optional<WatchFeed> watchFeed;
+    private final Optional<BackupRequestHandler> backups;
+    private final Optional<LinkRequestHandler> linkRequests;
     private SimStore store;
     private Optional<LaneReplicas> replicas = Optional.empty();
     private Optional<Gateway> gateway = Optional.empty();
@@ -54,10 +54,10 @@ final class SimLane implements StallDetectingStorage.Listener {
         this.cluster = cluster;
         this.process = process;
         this.index = index;
-        this.changeFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newChangeFeed(process.time()));
-        this.changeFeed.ifPresent(watched -> watched.attach(() -> replicas));
+        this.watchFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newWatchFeed(process.time()));
+        this.watchFeed.ifPresent(watched -> watched.attach(() -> replicas));
         this.backups = cluster.backupWorkload().map(load -> load.newLaneBackups(process.time(), () -> replicas));
-        this.feeds = cluster.world().site().map(site -> new LaneFeeds(() -> replicas, site.settings()));
+        this.linkRequests = cluster.world().site().map(site -> new LinkRequestHandler(() -> replicas, site.settings()));
         this.store = newStore();
     }
 
@@ -103,7 +103,7 @@ final class SimLane implements StallDetectingStorage.Listener {
     }
 
     /** The gateway draws a random number, so only runs with transactions create it. */
-    private Future<StepOutcome> sendStep(Bytes key, TransactionStep step) {
+    private Future<StepReply> sendStep(Bytes key, TransactionStep step) {
         gateway = gateway.or(() -> Optional.of(new SimWorkerClient(
                         cluster, process.node().number(), process.node().toString(), process.time())
                 .newGateway()));
@@ -112,8 +112,8 @@ final class SimLane implements StallDetectingStorage.Listener {
     }
 
     private SimulationListener newListener() {
-        return changeFeed
-                .<SimulationListener>map(watched -> new ChangeFeedForwarder(cluster, process.node(), watched))
+        return watchFeed
+                .<SimulationListener>map(watched -> new WatchFeedForwarder(cluster, process.node(), watched))
                 .orElseGet(() -> new SimulationListener(cluster, process.node()));
     }
 
@@ -159,7 +159,7 @@ final class SimLane implements StallDetectingStorage.Listener {
     }
 
     Future<ChangeBatch> watch(String pollerId, ChangePoll poll) {
-        return changeFeed.orElseThrow().poll(pollerId, poll);
+        return watchFeed.orElseThrow().poll(pollerId, poll);
     }
 
     Future<BackupResponse> backUp(BackupRequest request) {
@@ -170,8 +170,8 @@ final class SimLane implements StallDetectingStorage.Listener {
         return backups.orElseThrow().handle(request);
     }
 
-    Future<FeedPage> feed(FeedRequest request) {
-        return feeds.orElseThrow().handle(request);
+    Future<PullPage> handle(LinkRequest request) {
+        return linkRequests.orElseThrow().handle(request);
     }
 
     void applyMap() {

@@ -1,11 +1,11 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
+import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.LinkTransport;
-import io.trivet.core.link.PullSource;
+import io.trivet.core.link.PullPage;
+import io.trivet.core.link.PullResponder;
 import io.trivet.core.link.SiteRecords;
-import io.trivet.core.sites.SiteId;
+import io.trivet.core.sharing.SiteId;
 import io.trivet.fixture.SimScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /** Carries the link requests of one run of a gateway, within its site and to the others. */
 final class SimLinkTransport implements LinkTransport {
-    private static final int FEED_TIMEOUT_MILLIS = 200;
+    private static final int LINK_TIMEOUT_MILLIS = 200;
     private static final int PULL_TIMEOUT_MILLIS = 700;
 
     private final SiteSimulation run;
@@ -32,18 +32,18 @@ final class SimLinkTransport implements LinkTransport {
     }
 
     @Override
-    public Future<FeedPage> send(FeedRequest request) {
+    public Future<PullPage> send(LinkRequest request) {
         if (!gateway.isReady()) {
             return Future.failedFuture("the gateway knows no leaders yet");
         }
-        Promise<FeedPage> response = withTimeout(FEED_TIMEOUT_MILLIS);
+        Promise<PullPage> response = withTimeout(LINK_TIMEOUT_MILLIS);
         int worker = gateway.knownLeader(request.partition());
         cluster.call(
                         gateway.address(),
                         worker,
                         time,
                         process -> process.lane(request.partition())
-                                .feed(request)
+                                .handle(request)
                                 .onFailure(site::onFailure)
                                 .map(Optional::of)
                                 .otherwise(Optional.empty()))
@@ -55,8 +55,8 @@ final class SimLinkTransport implements LinkTransport {
     }
 
     @Override
-    public Future<PullSource.Response> pull(SiteId source, PullSource.Request request) {
-        Promise<PullSource.Response> response = withTimeout(PULL_TIMEOUT_MILLIS);
+    public Future<PullResponder.Response> pull(SiteId source, PullResponder.Request request) {
+        Promise<PullResponder.Response> response = withTimeout(PULL_TIMEOUT_MILLIS);
         SimSite other = run.site(source);
         run.send(
                 site,
@@ -75,10 +75,10 @@ final class SimLinkTransport implements LinkTransport {
         return response.future();
     }
 
-    private void answer(SimSite source, PullSource.Request request, Consumer<PullSource.Response> respond) {
+    private void answer(SimSite source, PullResponder.Request request, Consumer<PullResponder.Response> respond) {
         SimGateway answering = source.cluster().pickGateway(source.cluster().random());
         if (answering.isReady()) {
-            PullSource pulls = new PullSource(
+            PullResponder pulls = new PullResponder(
                     new SiteRecords(answering.gateway()::submit),
                     new SimLinkTransport(run, source, answering),
                     source.local(),

@@ -7,10 +7,10 @@ import io.trivet.core.link.LinkSettings;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +129,7 @@ final class SimSite {
         return records.offer()
                 .compose(stored -> stored.value().plan().version() >= newest.version()
                         ? Future.succeededFuture()
-                        : records.storeOffer(new SiteOffer(newest, SiteProposal.NONE), stored.unchanged()));
+                        : records.storeOffer(new SiteOffer(newest, ProposedPlan.NONE), stored.unchanged()));
     }
 
     /** A leader has learned that the row is chosen. */

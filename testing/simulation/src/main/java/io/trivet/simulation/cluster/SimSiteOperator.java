@@ -1,6 +1,6 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.sharing.SitePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

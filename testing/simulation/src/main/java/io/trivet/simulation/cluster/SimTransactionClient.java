@@ -2,11 +2,11 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
+import io.trivet.core.data.Decision;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.Verdict;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
@@ -155,8 +155,8 @@ final class SimTransactionClient {
     private void onResult(
             TransactionHistory.Sent sent, Optional<OperationId> id, int submission, TransactionOutcome result) {
         if (result instanceof TransactionOutcome.Decided decided
-                && decided.verdict().kind() == Verdict.Kind.RESULT_TOO_LARGE) {
-            // This verdict holds only for this submission.
+                && decided.decision().kind() == Decision.Kind.RESULT_TOO_LARGE) {
+            // This decision holds only for this submission.
             onResult(
                     sent,
                     id,
@@ -166,7 +166,7 @@ final class SimTransactionClient {
         } else if (result instanceof TransactionOutcome.Decided decided) {
             sent.onDecided(decided, cluster.nowMicros());
             decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
-            if (decided.verdict().isCommitted()) {
+            if (decided.decision().isCommitted()) {
                 cluster.counters().committed++;
             }
             if (decided.replayed()) {

@@ -3,7 +3,7 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
-import io.trivet.core.watch.ChangeSource;
+import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.transport.message.EventBusAddresses;
@@ -12,7 +12,7 @@ import io.vertx.core.Promise;
 import java.util.Optional;
 
 /** Runs the real {@link WatchHub} of a gateway on the simulated network. */
-final class SimWatchHub implements ChangeSource {
+final class SimWatchHub implements WatchFeedClient {
     private static final WatchHub.Settings LIMITS = new WatchHub.Settings(1_000, 10_000);
 
     private final SimCluster cluster;

@@ -4,12 +4,12 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.link.PullSource;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.Version;
+import io.trivet.core.link.PullResponder;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.sharing.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -170,7 +170,7 @@ final class SiteSimulation {
     }
 
     /** A node that freezes with a page in its hands merges it when the page is long outdated. */
-    void maybeFreeze(SimGateway puller, PullSource.Response response) {
+    void maybeFreeze(SimGateway puller, PullResponder.Response response) {
         boolean hasRows =
                 response.pages().values().stream().anyMatch(page -> !page.rows().isEmpty());
         if (freezes && faulty && !healed && hasRows && random.oneIn(25)) {

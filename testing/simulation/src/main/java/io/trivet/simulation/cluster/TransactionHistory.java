@@ -1,19 +1,19 @@
 package io.trivet.simulation.cluster;
 
-import static io.trivet.simulation.history.SettledCall.ALL_HELD;
+import static io.trivet.simulation.history.KnownCall.ALL_HELD;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
+import io.trivet.core.data.Decision;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.Verdict;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.transaction.TransactionOutcome.Decided;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.simulation.history.BackupCut;
 import io.trivet.simulation.history.CallResult;
+import io.trivet.simulation.history.KnownCall;
+import io.trivet.simulation.history.KnownCall.Write;
 import io.trivet.simulation.history.RecordedCall;
-import io.trivet.simulation.history.SettledCall;
-import io.trivet.simulation.history.SettledCall.Write;
 import io.trivet.simulation.history.StrictSerializability;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class TransactionHistory {
 
     /** Call this only when no intent is left. */
     Optional<String> check(List<RecordedCall> singles) {
-        List<SettledCall> calls = new ArrayList<>();
+        List<KnownCall> calls = new ArrayList<>();
         IntStream.range(0, singles.size())
                 .forEach(number -> settle(number, singles.get(number)).ifPresent(calls::add));
         transactions.forEach(sent -> settle(sent).ifPresent(calls::add));
@@ -92,12 +92,12 @@ final class TransactionHistory {
                         .findFirst());
     }
 
-    private Optional<SettledCall> settle(int number, RecordedCall call) {
+    private Optional<KnownCall> settle(int number, RecordedCall call) {
         List<Condition.Matches> conditions = List.of(new Condition.Matches(call.key(), call.condition()));
         if (call.isRead()) {
             return Optional.of(call.result())
                     .filter(CallResult.Read.class::isInstance)
-                    .map(read -> new SettledCall(
+                    .map(read -> new KnownCall(
                             number,
                             call.invoked(),
                             call.returned(),
@@ -116,18 +116,18 @@ final class TransactionHistory {
         return told.or(() -> effect).map(reply -> {
             boolean held = !reply.isDecline() || reply.kind() == WriteReply.Kind.ABSENT;
             Map<Bytes, Write> writes = held ? Map.of(call.key(), new Write(call.action(), reply)) : Map.of();
-            return new SettledCall(
+            return new KnownCall(
                     number, call.invoked(), call.returned(), conditions, held ? ALL_HELD : 0, Map.of(), writes);
         });
     }
 
-    private Optional<SettledCall> settle(Sent sent) {
+    private Optional<KnownCall> settle(Sent sent) {
         TransactionRequest request = sent.request;
         Map<Bytes, WriteReply> effects = applied.of(request.fingerprint());
         long writeCount =
                 request.operations().stream().filter(item -> !item.isRead()).count();
         boolean committed =
-                sent.result.map(told -> told.verdict().isCommitted()).orElse(!sent.refused && !effects.isEmpty());
+                sent.result.map(told -> told.decision().isCommitted()).orElse(!sent.refused && !effects.isEmpty());
         if (effects.size() != (committed ? writeCount : 0)
                 || !effects.entrySet()
                         .containsAll(sent.result
@@ -139,12 +139,12 @@ final class TransactionHistory {
             return Optional.empty();
         }
         return sent.result
-                .map(Decided::verdict)
-                .or(() -> Optional.of(Verdict.COMMITTED).filter(any -> committed))
-                .map(verdict -> toCall(sent, verdict, effects));
+                .map(Decided::decision)
+                .or(() -> Optional.of(Decision.COMMITTED).filter(any -> committed))
+                .map(decision -> toCall(sent, decision, effects));
     }
 
-    private static SettledCall toCall(Sent sent, Verdict verdict, Map<Bytes, WriteReply> effects) {
+    private static KnownCall toCall(Sent sent, Decision decision, Map<Bytes, WriteReply> effects) {
         Map<Bytes, CallResult> reads = new TreeMap<>();
         Map<Bytes, Write> writes = new TreeMap<>();
         for (TransactionRequest.Item item : sent.request.operations()) {
@@ -155,24 +155,24 @@ final class TransactionHistory {
                                 item.key(),
                                 CallResult.found(
                                         Optional.ofNullable(told.reads().get(item.key())))));
-            } else if (verdict.isCommitted()) {
+            } else if (decision.isCommitted()) {
                 writes.put(item.key(), new Write(item.action(), effects.get(item.key())));
             }
         }
-        if (verdict.kind() == Verdict.Kind.LIMIT_EXCEEDED) {
-            TransactionRequest.Item item = sent.request.operations().get(verdict.index());
+        if (decision.kind() == Decision.Kind.LIMIT_EXCEEDED) {
+            TransactionRequest.Item item = sent.request.operations().get(decision.index());
             writes.put(
                     item.key(),
                     new Write(item.action(), new WriteReply(WriteReply.Kind.LIMIT_EXCEEDED, RowStamp.NONE, 0, 0, 0)));
         }
-        return new SettledCall(
+        return new KnownCall(
                 sent.request.fingerprint(),
                 sent.invoked,
                 sent.returned,
                 sent.request.conditions().stream()
                         .map(Condition.Matches.class::cast)
                         .toList(),
-                verdict.kind() == Verdict.Kind.CONDITION_FAILED ? verdict.index() : ALL_HELD,
+                decision.kind() == Decision.Kind.CONDITION_FAILED ? decision.index() : ALL_HELD,
                 reads,
                 writes);
     }

@@ -1,7 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.watch.ChangeFeed;
+import io.trivet.core.watch.WatchFeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,16 +11,16 @@ final class WatchWorkload {
     private static final int CLIENTS = 3;
 
     private final SeededRandom random;
-    private final ChangeFeed.Limits limits;
+    private final WatchFeed.Limits limits;
     private final List<SimWatchClient> clients = new ArrayList<>();
 
     WatchWorkload(SeededRandom random) {
         this.random = random;
-        this.limits = new ChangeFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
+        this.limits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
     }
 
-    ChangeFeed newChangeFeed(Scheduler scheduler) {
-        return new ChangeFeed(scheduler, limits);
+    WatchFeed newWatchFeed(Scheduler scheduler) {
+        return new WatchFeed(scheduler, limits);
     }
 
     void start(SimCluster cluster) {

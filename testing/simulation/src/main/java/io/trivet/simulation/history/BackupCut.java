@@ -17,22 +17,22 @@ import java.util.SortedMap;
 public record BackupCut(long from, long until, SortedMap<Bytes, CallResult> saved) {
 
     /** Returns empty if the backup is such a cut through the calls. */
-    public Optional<String> check(List<SettledCall> calls) {
+    public Optional<String> check(List<KnownCall> calls) {
         return extend(List.copyOf(saved.keySet()), calls, Map.of())
                 ? Optional.empty()
                 : Optional.of("a backup is not a state between whole transactions: " + this);
     }
 
     /** @param contained for each call that has changed one of the earlier keys, whether the backup contains it */
-    private boolean extend(List<Bytes> keys, List<SettledCall> calls, Map<Integer, Boolean> contained) {
+    private boolean extend(List<Bytes> keys, List<KnownCall> calls, Map<Integer, Boolean> contained) {
         if (keys.isEmpty()) {
             return true;
         }
         Bytes key = keys.get(0);
-        List<SettledCall> writers = SettledCall.writersOf(key, calls);
+        List<KnownCall> writers = KnownCall.writersOf(key, calls);
         boolean expires = false;
         for (int count = 0; count <= writers.size(); count++) {
-            Optional<SettledCall.Write> last = count == 0
+            Optional<KnownCall.Write> last = count == 0
                     ? Optional.empty()
                     : Optional.of(writers.get(count - 1).writes().get(key));
             expires = last.isPresent() && last.get().expires(expires);
@@ -46,8 +46,8 @@ public record BackupCut(long from, long until, SortedMap<Bytes, CallResult> save
         return false;
     }
 
-    private static boolean isStateAfter(Optional<SettledCall.Write> last, boolean expires, CallResult state) {
-        Optional<WriteReply> present = last.map(SettledCall.Write::reply).filter(reply -> reply.version() > 0);
+    private static boolean isStateAfter(Optional<KnownCall.Write> last, boolean expires, CallResult state) {
+        Optional<WriteReply> present = last.map(KnownCall.Write::reply).filter(reply -> reply.version() > 0);
         return ((CallResult.Read) state)
                 .seen()
                 .map(seen -> present.filter(
@@ -56,9 +56,9 @@ public record BackupCut(long from, long until, SortedMap<Bytes, CallResult> save
                 .orElse(present.isEmpty() || expires);
     }
 
-    private boolean tryCut(List<SettledCall> writers, int count, Map<Integer, Boolean> contained) {
+    private boolean tryCut(List<KnownCall> writers, int count, Map<Integer, Boolean> contained) {
         for (int index = 0; index < writers.size(); index++) {
-            SettledCall call = writers.get(index);
+            KnownCall call = writers.get(index);
             boolean inside = index < count;
             boolean timely = inside ? call.invoked() <= until : call.returned() >= from;
             if (!timely || contained.computeIfAbsent(call.number(), first -> inside) != inside) {

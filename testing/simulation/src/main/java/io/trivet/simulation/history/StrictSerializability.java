@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 public final class StrictSerializability {
     private static final int MAX_STATES = 200_000;
 
-    private final List<SettledCall> calls;
+    private final List<KnownCall> calls;
     private final Map<Integer, BitSet> earlierWriters = new HashMap<>();
     private final Set<Position> visited = new HashSet<>();
     private Position furthest = new Position(new BitSet(), Map.of());
@@ -39,9 +39,9 @@ public final class StrictSerializability {
 
     private record Position(BitSet placed, Map<Bytes, Cell> cells) {}
 
-    private StrictSerializability(List<SettledCall> unsorted) {
+    private StrictSerializability(List<KnownCall> unsorted) {
         calls = unsorted.stream()
-                .sorted(Comparator.comparingLong(SettledCall::invoked))
+                .sorted(Comparator.comparingLong(KnownCall::invoked))
                 .toList();
         Map<Integer, Integer> indexes = new HashMap<>();
         for (int index = 0; index < calls.size(); index++) {
@@ -52,7 +52,7 @@ public final class StrictSerializability {
                 .flatMap(call -> call.writes().keySet().stream())
                 .distinct()
                 .forEach(key -> {
-                    List<SettledCall> writers = SettledCall.writersOf(key, calls);
+                    List<KnownCall> writers = KnownCall.writersOf(key, calls);
                     for (int i = 1; i < writers.size(); i++) {
                         earlierWriters
                                 .get(indexes.get(writers.get(i).number()))
@@ -62,7 +62,7 @@ public final class StrictSerializability {
     }
 
     /** Returns empty if there is such an order. Every key starts absent. */
-    public static Optional<String> check(List<SettledCall> calls) {
+    public static Optional<String> check(List<KnownCall> calls) {
         StrictSerializability search = new StrictSerializability(calls);
         if (search.canFinish(search.furthest)) {
             return Optional.empty();
@@ -117,7 +117,7 @@ public final class StrictSerializability {
     }
 
     /** An expiry matters only once a call touches its key, so the search tries it then. */
-    private static List<Map<Bytes, Cell>> withExpiries(Map<Bytes, Cell> cells, SettledCall call) {
+    private static List<Map<Bytes, Cell>> withExpiries(Map<Bytes, Cell> cells, KnownCall call) {
         List<Map<Bytes, Cell>> variants = new ArrayList<>(List.of(cells));
         for (Bytes key : call.keys()) {
             if (cells.containsKey(key) && cells.get(key).expires) {
@@ -132,11 +132,11 @@ public final class StrictSerializability {
     }
 
     /** Returns empty if the call cannot have its result in this state. */
-    private static Optional<Map<Bytes, Cell>> apply(SettledCall call, Map<Bytes, Cell> before) {
+    private static Optional<Map<Bytes, Cell>> apply(KnownCall call, Map<Bytes, Cell> before) {
         int failed = IntStream.range(0, call.conditions().size())
                 .filter(index -> !holds(call.conditions().get(index), before))
                 .findFirst()
-                .orElse(SettledCall.ALL_HELD);
+                .orElse(KnownCall.ALL_HELD);
         Map<Bytes, Cell> after = new TreeMap<>(before);
         boolean fits = failed == call.failedCondition()
                 && call.reads().entrySet().stream()
@@ -158,7 +158,7 @@ public final class StrictSerializability {
     }
 
     /** Changes the cells, and returns whether the write's reply fits. */
-    private static boolean write(Map<Bytes, Cell> cells, Bytes key, SettledCall.Write write) {
+    private static boolean write(Map<Bytes, Cell> cells, Bytes key, KnownCall.Write write) {
         Cell old = cells.getOrDefault(key, new Cell(0, RowStamp.NONE, 0, false));
         WriteReply reply = write.reply();
         Kind kind = cells.containsKey(key) ? Kind.REPLACED : Kind.CREATED;

@@ -11,7 +11,7 @@ final class BackupMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "B1: the check ignores changes",
-                    in("BackupSession").replace("changed = !noted.isEmpty()", "changed = false")),
+                    in("BackupSession").replace("changed = !outdated.isEmpty()", "changed = false")),
             Mutant.of(
                     "B1: the check does not confirm the leadership",
                     in("BackupSession")
@@ -32,14 +32,14 @@ final class BackupMutants {
                     in("BackupSession").remove("cache.dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
                     "B3: a leader starts before it is verified",
-                    in("LaneBackups").remove("!leader.leadership().isVerified() ||")),
+                    in("BackupRequestHandler").remove("!leader.leadership().isVerified() ||")),
             Mutant.of(
                     "B4: the keys of a lost response are forgotten",
-                    in("NotedKeys").replace("number < takenBy", "false")),
+                    in("OutdatedKeys").replace("number < takenBy", "false")),
             Mutant.of(
                     "B4: a late start takes over a copy",
                     RARE,
-                    in("LaneBackups").remove("&& known.startedBy() == request.startedBy()")),
+                    in("BackupRequestHandler").remove("&& known.startedBy() == request.startedBy()")),
             Mutant.of(
                     "a write ignores the fencing floor",
                     in("WriteBatchApplier")

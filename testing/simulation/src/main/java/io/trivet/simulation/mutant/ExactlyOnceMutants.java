@@ -46,7 +46,7 @@ final class ExactlyOnceMutants {
                             .replace(
                                     "state.withoutRecentOperations()",
                                     "withStampAsEtag(new Row(stamp, state)).withoutRecentOperations()")
-                            .insertAfter("StepOutcome {", """
+                            .insertAfter("StepReply {", """
                                     static KeyState withStampAsEtag(Row r) {
                                         KeyState s = r.state();
                                         return new KeyState(s.content(), r.stamp(), s.version(), s.expiresAt(),

@@ -12,7 +12,7 @@ public final class Mutants {
     private Mutants() {}
 
     public static List<Mutant> protocol() {
-        return Stream.of(ReplicaMutants.ALL, LeaderMutants.ALL, SettlementMutants.ALL, ExactlyOnceMutants.ALL)
+        return Stream.of(ReplicaMutants.ALL, LeaderMutants.ALL, SettledRowMutants.ALL, ExactlyOnceMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

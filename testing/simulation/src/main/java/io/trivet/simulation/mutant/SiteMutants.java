@@ -16,14 +16,14 @@ final class SiteMutants {
                                     "Stream.concat(own, unseen).max(Version.ORDER).stream()")),
             Mutant.of(
                     "L2: a write counts from the key's own clock",
-                    in("SharedKey")
+                    in("SharedKeyRules")
                             .replace(
                                     "replace(read(before), count,",
                                     "replace(read(before), prefix.home().isPresent() ? count : read(before)"
                                             + ".clock().count(partition.self()) + 1,")),
             Mutant.of(
                     "L2: a new row inherits a clock",
-                    in("SharedKey")
+                    in("SharedKeyRules")
                             .replace(
                                     "? SharedRow.NONE :",
                                     "? new SharedRow(partition.plan().sites().keySet().stream().map(site ->"
@@ -37,53 +37,54 @@ final class SiteMutants {
             Mutant.of(
                     "L3: a touch replaces all versions",
                     Scenario.TOUCH_DURING_CONFLICT,
-                    in("SharedKey").replace("version.value().equals(before.content())", "true")),
+                    in("SharedKeyRules").replace("version.value().equals(before.content())", "true")),
             Mutant.of(
                     "L3: a touch gives its version a new time",
                     Scenario.TOUCH_DURING_CONFLICT,
-                    in("SharedKey").replace("Origin(self, count, writtenAt)", "Origin(self, count, Long.MAX_VALUE)")),
+                    in("SharedKeyRules")
+                            .replace("Origin(self, count, writtenAt)", "Origin(self, count, Long.MAX_VALUE)")),
             Mutant.of(
                     "L3: an expiry removes all versions",
-                    in("SharedKey")
+                    in("SharedKeyRules")
                             .replace(
                                     "mayExpire && version.isExpired(wallClockMillis)",
                                     "mayExpire && row.versions().stream()"
                                             + ".anyMatch(any -> any.isExpired(wallClockMillis))")),
-            Mutant.of("L4: a merge always stores a row", in("SharedKey").replace("merged.equals(own)", "false")),
+            Mutant.of("L4: a merge always stores a row", in("SharedKeyRules").replace("merged.equals(own)", "false")),
             Mutant.of(
                     "L4: a merge stores no tombstone for an absent key",
-                    in("SharedKey")
+                    in("SharedKeyRules")
                             .replace(
                                     "merged.equals(own)",
                                     "merged.equals(own) || own.equals(SharedRow.NONE) && theirs.versions().isEmpty()")),
             Mutant.of(
                     "L5: a site sends only the rows that it has written",
-                    in("FeedReader")
+                    in("PullPageBuilder")
                             .replace("!shared.equals(SharedRow.NONE)", "shared.clock().count(sharing.self()) > 0")),
             Mutant.of(
                     "L6: a replaced leader answers",
-                    Scenario.FEED_OF_REPLACED_LEADER,
-                    in("LaneFeeds").replace("leader.confirmation().request()", "Future.succeededFuture()")),
+                    Scenario.PULL_FROM_REPLACED_LEADER,
+                    in("LinkRequestHandler").replace("leader.confirmation().request()", "Future.succeededFuture()")),
             Mutant.of(
                     "L6: an unverified leader answers",
-                    Scenario.FEED_OF_UNVERIFIED_LEADER,
-                    in("LaneFeeds").remove("&& leader.leadership().isVerified()")),
+                    Scenario.PULL_FROM_UNVERIFIED_LEADER,
+                    in("LinkRequestHandler").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "L6: a scan misses the keys that only the cache has",
                     Scenario.SHARED_ROW_ONLY_IN_CACHE,
-                    in("FeedReader").remove("stored = cache.storeAllLocally();")),
+                    in("PullPageBuilder").remove("stored = cache.storeAllLocally();")),
             Mutant.of(
                     "L6: a scan skips the cursor's own ballot",
-                    in("FeedReader").replace("!stored.stamp().ballot().isBelow(", "stored.stamp().ballot().isAbove(")),
+                    in("PullPageBuilder")
+                            .replace("!stored.stamp().ballot().isBelow(", "stored.stamp().ballot().isAbove(")),
             Mutant.of(
                     "L6: an interrupted scan counts for all keys",
-                    in("FeedCursor").remove("key.compareTo(part.end) < 0 &&")),
+                    in("PullCursor").remove("key.compareTo(part.end) < 0 &&")),
             Mutant.of(
                     "L5: a site gets no row back that it has once written",
                     in("SharedRow").replace("clock.counts().keySet().equals(Set.of(site))", "clock.count(site) > 0")),
             Mutant.of(
-                    "L6: a log hides that it has overflowed",
-                    in("ChangeLog").remove("&& cursor.sequence() >= evicted")),
+                    "L6: a log hides that it has overflowed", in("PullLog").remove("&& cursor.sequence() >= evicted")),
             Mutant.of(
                     "L6: the cursor is stored before the rows are merged",
                     in("SiteLink")
@@ -106,14 +107,15 @@ final class SiteMutants {
             Mutant.of(
                     "L8: pages from before a purge are merged",
                     Scenario.LATE_PAGE,
-                    in("SharedKey").replace("pulled.round() >= partition.receiptOf(pulled.source()).round()", "true")),
+                    in("SharedKeyRules")
+                            .replace("pulled.round() >= partition.receiptOf(pulled.source()).round()", "true")),
             Mutant.of(
                     "L9: a source answers under another plan",
-                    in("LaneFeeds").replace("sharing -> sharing.planHash() == planHash", "sharing -> true")),
+                    in("LinkRequestHandler").replace("sharing -> sharing.planHash() == planHash", "sharing -> true")),
             Mutant.of(
                     "L9: pages of an earlier plan are merged",
                     Scenario.PAGE_OF_PREVIOUS_PLAN,
-                    in("SharedKey").replace("pulled.planHash() == partition.planHash()", "true")),
+                    in("SharedKeyRules").replace("pulled.planHash() == partition.planHash()", "true")),
             Mutant.of(
                     "L10: a restored site keeps its id",
                     in("SitePlan")
@@ -123,7 +125,7 @@ final class SiteMutants {
             Mutant.of(
                     "L10: a restored site keeps its rows",
                     Scenario.RESTORED_WITH_SHARED_KEYS,
-                    in("SiteProposal").replace("require(keepKeys,", "require(true,")),
+                    in("ProposedPlan").replace("require(keepKeys,", "require(true,")),
             Mutant.of(
                     "L10: a removed site returns with its rows",
                     Scenario.REMOVED_SITE_RETURNS,
@@ -134,7 +136,7 @@ final class SiteMutants {
                     in("PlanAgreement").replace("remaining(newest, offers)", "newest.sites()")),
             Mutant.of(
                     "L11: a new home writes at once",
-                    in("SharedKey").remove("&& partition.homeUpTo() >= prefix.homeSince()")),
+                    in("SharedKeyRules").remove("&& partition.homeUpTo() >= prefix.homeSince()")),
             Mutant.of(
                     "L11: rounds under an earlier plan suffice for a new home",
                     in("PartitionSharing")
@@ -144,21 +146,21 @@ final class SiteMutants {
             Mutant.of(
                     "L11: a round does not wait for the writes under the previous plan",
                     Scenario.WRITE_UNDER_PREVIOUS_PLAN,
-                    in("LaneFeeds").remove("planIsNew ||")),
+                    in("LinkRequestHandler").remove("planIsNew ||")),
             Mutant.of(
                     "L11: a round does not wait for intents",
                     Scenario.COMMITTED_INTENT_IN_ROUND,
-                    in("FeedReader")
+                    in("PullPageBuilder")
                             .replace(
                                     "awaitIntent(key).compose(ended -> chosenRow(key))",
                                     "Future.succeededFuture(row)")),
             Mutant.of("L11: a condition holds on a copy", in("IntentApplier").replace("!batch.isAtHome()", "false")),
             Mutant.of(
                     "L12: other sites expire the keys of a home",
-                    in("SharedKey").replace("prefix.home().isEmpty() || isAtHome()", "true")),
+                    in("SharedKeyRules").replace("prefix.home().isEmpty() || isAtHome()", "true")),
             Mutant.of(
                     "L12: a new home continues with its own fencing numbers",
-                    in("SharedKey").remove("firstNumberOf(prefix.homeSince()) +")),
+                    in("SharedKeyRules").remove("firstNumberOf(prefix.homeSince()) +")),
             Mutant.of(
                     "L12: a new row forgets the purged numbers of its home",
                     in("PartitionSharing")
@@ -182,7 +184,7 @@ final class SiteMutants {
             Mutant.of(
                     "L16: a second restore repeats the numbers of the first",
                     Scenario.ALL_SITES_RESTORED,
-                    in("SharedKey").remove("+ restoreFloor / RESTORE_FLOOR_DIVISOR")));
+                    in("SharedKeyRules").remove("+ restoreFloor / RESTORE_FLOOR_DIVISOR")));
 
     private SiteMutants() {}
 }

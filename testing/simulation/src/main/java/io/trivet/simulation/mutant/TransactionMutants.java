@@ -101,8 +101,8 @@ final class TransactionMutants {
                     "T8: a decline is not remembered",
                     in("IntentApplier")
                             .replace(
-                                    "decide.verdict().ifPresent(",
-                                    "decide.verdict().filter(any -> decide.isCommit()).ifPresent(")),
+                                    "decide.decision().ifPresent(",
+                                    "decide.decision().filter(any -> decide.isCommit()).ifPresent(")),
             Mutant.of(
                     "T9: an unanswered commit counts as not done",
                     in("StepSender").replace("return commit &&", "return false &&")),
@@ -115,7 +115,7 @@ final class TransactionMutants {
                     in("TransactionAttempt").replace("own.intent().equals(anchor.stamp())", "true")),
             Mutant.of(
                     "T10: a new leader does not load the intents",
-                    in("FailoverVerification")
+                    in("NewLeaderVerification")
                             .replace("stored -> learn(stored.key())", "stored -> Future.succeededFuture()")),
             Mutant.of(
                     "T11: a condition holds for a later grant of its lease",

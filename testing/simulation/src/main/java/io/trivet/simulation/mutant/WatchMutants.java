@@ -10,11 +10,11 @@ final class WatchMutants {
             Mutant.of(
                     "a change is reported before it is chosen",
                     100,
-                    in("ChangeFeedForwarder").insertAfter("extends SimulationListener {", """
+                    in("WatchFeedForwarder").insertAfter("extends SimulationListener {", """
                             @Override
                             public void onProposed(int partition, Bytes key, Row row, String reason) {
                                 super.onProposed(partition, key, row, reason);
-                                changeFeed.onChosen(partition, key, row);
+                                watchFeed.onChosen(partition, key, row);
                             }""")),
             Mutant.of(
                     "a new leader reports only rows of later ballots",
@@ -27,11 +27,11 @@ final class WatchMutants {
             Mutant.of(
                     "a change buffer survives a cache invalidation",
                     10_000,
-                    in("ChangeFeed").replace("if (rowsKept)", "if (true)")),
+                    in("WatchFeed").replace("if (rowsKept)", "if (true)")),
             Mutant.of(
                     "a new leader scans before it is verified",
                     10_000,
-                    in("ChangeFeed")
+                    in("WatchFeed")
                             .replace("scanning && leader.leadership().isVerified()", "scanning")
                             .remove("&& leader.leadership().isVerified()")),
             Mutant.of(
@@ -41,7 +41,7 @@ final class WatchMutants {
             Mutant.of(
                     "expiries of new writes are not scheduled",
                     200,
-                    in("ChangeFeed").remove("expiry.onChosen(partition, key, row);")),
+                    in("WatchFeed").remove("expiry.onChosen(partition, key, row);")),
             Mutant.of(
                     "expiries that do not fit are forgotten",
                     200,
@@ -49,7 +49,7 @@ final class WatchMutants {
             Mutant.of(
                     "expiries stay with the former leader",
                     200,
-                    in("ChangeFeed").remove("expiry.onLeadershipEnded(partition);")));
+                    in("WatchFeed").remove("expiry.onLeadershipEnded(partition);")));
 
     private WatchMutants() {}
 }

@@ -10,18 +10,18 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
-import io.trivet.core.link.FeedCursor;
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
-import io.trivet.core.link.LaneFeeds;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.PlanAgreement;
-import io.trivet.core.sites.PulledRow;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SiteOffer;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.SiteProposal;
+import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.LinkRequestHandler;
+import io.trivet.core.link.PullCursor;
+import io.trivet.core.link.PullPage;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.PlanAgreement;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.PulledRow;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;
@@ -133,7 +133,7 @@ final class RejoinScenarios {
         List.of(sites).forEach(site -> site.agree(sites));
         PartitionSharing.Receipt receipt = new PartitionSharing.Receipt(Ballot.NONE, 1);
         for (SiteId other : home.plan.sitesBesides(home.id())) {
-            home.await(home.feeds.handle(new FeedRequest.Acknowledge(0, home.plan.hash(), other, receipt)));
+            home.await(home.linkRequests.handle(new LinkRequest.Acknowledge(0, home.plan.hash(), other, receipt)));
         }
     }
 
@@ -166,7 +166,7 @@ final class RejoinScenarios {
     private static void propose(List<Site> sites, SortedMap<String, Optional<String>> homes) {
         SortedMap<String, List<String>> urls = new TreeMap<>();
         sites.forEach(site -> urls.put(site.name, List.of()));
-        sites.forEach(site -> site.store(new SiteProposal(site.name, site.identity, urls, homes)));
+        sites.forEach(site -> site.store(new ProposedPlan(site.name, site.identity, urls, homes)));
     }
 
     private static final class Site {
@@ -174,9 +174,10 @@ final class RejoinScenarios {
         private final String identity;
         private final ScriptedCluster cluster = new ScriptedCluster();
         private final ScriptedWorker leader = cluster.worker(A);
-        private final LaneFeeds feeds = new LaneFeeds(() -> Optional.of(leader.replica()), SiteScenarios.SETTINGS);
+        private final LinkRequestHandler linkRequests =
+                new LinkRequestHandler(() -> Optional.of(leader.replica()), SiteScenarios.SETTINGS);
         private SitePlan plan = SitePlan.NONE;
-        private SiteProposal proposal = SiteProposal.NONE;
+        private ProposedPlan proposal = ProposedPlan.NONE;
 
         Site(String name, String identity) {
             this.name = name;
@@ -191,7 +192,7 @@ final class RejoinScenarios {
             return this;
         }
 
-        void store(SiteProposal wanted) {
+        void store(ProposedPlan wanted) {
             if (wanted.prefixesNewTo(plan).contains(KEY) && hasKey()) {
                 wanted.checkExistingKeys(KEY, false);
             }
@@ -210,11 +211,12 @@ final class RejoinScenarios {
 
         void follow(SitePlan next) {
             plan = next;
-            await(feeds.handle(new FeedRequest.Install(0, plan, id())));
+            await(linkRequests.handle(new LinkRequest.Install(0, plan, id())));
         }
 
         void pull(Site source) {
-            FeedPage page = source.await(source.feeds.handle(new FeedRequest.Read(0, plan.hash(), FeedCursor.START)));
+            PullPage page =
+                    source.await(source.linkRequests.handle(new LinkRequest.Read(0, plan.hash(), PullCursor.START)));
             page.rows().values().forEach(row -> execute(new PulledRow(plan.hash(), source.id(), 1, row).toAction()));
         }
 
@@ -223,7 +225,7 @@ final class RejoinScenarios {
             Row row = ((OperationOutcome.Found) await(leader.get(KEY)).outcome())
                     .row()
                     .orElseThrow();
-            return SharedKey.storedRow(row.state()).orElseThrow().versions().stream()
+            return SharedKeyRules.storedRow(row.state()).orElseThrow().versions().stream()
                     .map(version -> version.value().bytes().text())
                     .toList();
         }

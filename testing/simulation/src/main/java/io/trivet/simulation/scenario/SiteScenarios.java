@@ -6,23 +6,23 @@ import static io.trivet.simulation.scenario.ScriptedCluster.B;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.core.consensus.protocol.StepOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TransactionStep;
-import io.trivet.core.link.FeedCursor;
-import io.trivet.core.link.FeedPage;
-import io.trivet.core.link.FeedRequest;
-import io.trivet.core.link.LaneFeeds;
+import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.PulledRow;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
+import io.trivet.core.link.PullCursor;
+import io.trivet.core.link.PullPage;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.PulledRow;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +38,12 @@ final class SiteScenarios {
 
     private final ScriptedCluster cluster = new ScriptedCluster();
     private final ScriptedWorker leader = cluster.worker(A);
-    private final LaneFeeds feeds = new LaneFeeds(() -> Optional.of(leader.replica()), SETTINGS);
+    private final LinkRequestHandler linkRequests =
+            new LinkRequestHandler(() -> Optional.of(leader.replica()), SETTINGS);
 
     private SiteScenarios() {
         cluster.lead(A);
-        send(new FeedRequest.Install(0, PLAN, HERE));
+        send(new LinkRequest.Install(0, PLAN, HERE));
         acknowledge(read(PLAN).result().cursor().since(), 1);
     }
 
@@ -65,9 +66,9 @@ final class SiteScenarios {
         site.cluster.drop(ScriptedCluster.isolate(A));
         site.cluster.hold(message -> message.isRequest(ReplicaRequest.ListKeys.class));
         site.cluster.lead(B);
-        Future<FeedPage> page = new LaneFeeds(
+        Future<PullPage> page = new LinkRequestHandler(
                         () -> Optional.of(site.cluster.worker(B).replica()), SETTINGS)
-                .handle(new FeedRequest.Read(0, PLAN.hash(), FeedCursor.START));
+                .handle(new LinkRequest.Read(0, PLAN.hash(), PullCursor.START));
         site.cluster.run(30);
         return checkPage(ScriptedWorker.isDone(written), page);
     }
@@ -88,8 +89,8 @@ final class SiteScenarios {
         site.cluster.dropOwn(SiteScenarios::acceptsKey);
         site.cluster.hold(message -> acceptsKey(message.request()));
         Future<OperationResponse> written = site.leader.put("k", "v");
-        site.send(new FeedRequest.Install(0, moved, HERE));
-        Future<FeedPage> page = site.read(moved);
+        site.send(new LinkRequest.Install(0, moved, HERE));
+        Future<PullPage> page = site.read(moved);
         site.cluster.dropOwn(request -> false);
         site.cluster.release();
         return checkPage(ScriptedWorker.isDone(written), page);
@@ -102,8 +103,8 @@ final class SiteScenarios {
         Operation.Action put = new Operation.Action.Put(Bytes.utf8("v"), "", Operation.Action.NO_TTL);
         OperationOutcome claimed = site.execute(new TransactionStep.WriteIntent(
                 1, 10_000, Optional.of(anchor), Optional.of(put), TransactionStep.Query.NOTHING));
-        Future<FeedPage> page = site.read(PLAN);
-        site.execute(new TransactionStep.Resolve(((StepOutcome.Observed) claimed).intent(), true));
+        Future<PullPage> page = site.read(PLAN);
+        site.execute(new TransactionStep.Resolve(((StepReply.Observed) claimed).intent(), true));
         return checkPage(true, page);
     }
 
@@ -118,14 +119,14 @@ final class SiteScenarios {
         site.acknowledge(site.read(PLAN).result().cursor().since(), 3);
         site.cluster.run(1_000);
         if (afterNewPlan) {
-            site.send(new FeedRequest.Install(0, PLAN.next(CLUSTERS, Map.of("k", Optional.of("here"))), HERE));
+            site.send(new LinkRequest.Install(0, PLAN.next(CLUSTERS, Map.of("k", Optional.of("here"))), HERE));
         }
         site.execute(new PulledRow(PLAN.hash(), THERE, 2, echo).toAction());
         OperationOutcome.Found found = (OperationOutcome.Found) site.execute(new Operation.Action.Get());
         return found.row().map(row -> "a purged value came back");
     }
 
-    private static Optional<String> checkPage(boolean written, Future<FeedPage> page) {
+    private static Optional<String> checkPage(boolean written, Future<PullPage> page) {
         boolean complete = page.succeeded() && page.result().complete();
         return written && complete && !page.result().rows().containsKey(KEY)
                 ? Optional.of("a complete page lacks an acknowledged write")
@@ -138,15 +139,15 @@ final class SiteScenarios {
     }
 
     private void acknowledge(Ballot ballot, long round) {
-        send(new FeedRequest.Acknowledge(0, PLAN.hash(), THERE, new PartitionSharing.Receipt(ballot, round)));
+        send(new LinkRequest.Acknowledge(0, PLAN.hash(), THERE, new PartitionSharing.Receipt(ballot, round)));
     }
 
-    private Future<FeedPage> read(SitePlan plan) {
-        return send(new FeedRequest.Read(0, plan.hash(), FeedCursor.START));
+    private Future<PullPage> read(SitePlan plan) {
+        return send(new LinkRequest.Read(0, plan.hash(), PullCursor.START));
     }
 
-    private Future<FeedPage> send(FeedRequest request) {
-        Future<FeedPage> response = feeds.handle(request);
+    private Future<PullPage> send(LinkRequest request) {
+        Future<PullPage> response = linkRequests.handle(request);
         cluster.run(30);
         return response;
     }

@@ -19,20 +19,16 @@ class StrictSerializabilityTest {
     private static final Bytes B = Bytes.utf8("b");
     private static final RowStamp ETAG = new RowStamp(Ballot.NONE, 1);
     private static final CallResult ONE = CallResult.seen(Bytes.utf8("1"), ETAG, 1);
-    private static final SettledCall.Write CREATE = new SettledCall.Write(
+    private static final KnownCall.Write CREATE = new KnownCall.Write(
             new Operation.Action.Increment(1), new WriteReply(WriteReply.Kind.CREATED, ETAG, 1, 1, 1));
-    private static final SettledCall BOTH = call(0, 10, 20, Map.of(), Map.of(A, CREATE, B, CREATE));
+    private static final KnownCall BOTH = call(0, 10, 20, Map.of(), Map.of(A, CREATE, B, CREATE));
 
-    private static SettledCall call(
-            int number,
-            long invoked,
-            long returned,
-            Map<Bytes, CallResult> reads,
-            Map<Bytes, SettledCall.Write> writes) {
-        return new SettledCall(number, invoked, returned, List.of(), SettledCall.ALL_HELD, reads, writes);
+    private static KnownCall call(
+            int number, long invoked, long returned, Map<Bytes, CallResult> reads, Map<Bytes, KnownCall.Write> writes) {
+        return new KnownCall(number, invoked, returned, List.of(), KnownCall.ALL_HELD, reads, writes);
     }
 
-    private static boolean isValid(SettledCall... calls) {
+    private static boolean isValid(KnownCall... calls) {
         return StrictSerializability.check(List.of(calls)).isEmpty();
     }
 

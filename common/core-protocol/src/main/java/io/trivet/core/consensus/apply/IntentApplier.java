@@ -1,19 +1,19 @@
 package io.trivet.core.consensus.apply;
 
 import io.trivet.core.consensus.protocol.OperationOutcome;
-import io.trivet.core.consensus.protocol.StepOutcome.Ended;
-import io.trivet.core.consensus.protocol.StepOutcome.Fate;
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply.Ended;
+import io.trivet.core.consensus.protocol.StepReply.Fate;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Condition;
-import io.trivet.core.data.Decision;
 import io.trivet.core.data.Intent;
+import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.TransactionState;
+import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.TransactionStep.Decide;
 import io.trivet.core.data.TransactionStep.Inspect;
@@ -128,7 +128,7 @@ public final class IntentApplier {
     private Ended decide(Operation operation, Decide decide) {
         Optional<Intent> open = intentNamed(decide.intent()).filter(intent -> !intent.isCommitted());
         open.ifPresent(intent -> {
-            decide.verdict().ifPresent(verdict -> remember(operation, new Decision(intent.stamp(), verdict)));
+            decide.decision().ifPresent(decision -> remember(operation, new StoredDecision(intent.stamp(), decision)));
             if (decide.isCommit() && !decide.others().isEmpty()) {
                 setIntent(Optional.of(intent.committedWith(decide.others())));
             } else {
@@ -136,7 +136,8 @@ public final class IntentApplier {
             }
         });
         RecentOperations decisions = knownDecisions();
-        Optional<Decision> decision = decisions.find(operation.id()).map(entry -> Decision.of(entry.reply()));
+        Optional<StoredDecision> decision =
+                decisions.find(operation.id()).map(entry -> StoredDecision.of(entry.reply()));
         if (intentNamed(decide.intent()).isPresent()) {
             return new Ended(Fate.COMMITTING, decision);
         }
@@ -149,11 +150,11 @@ public final class IntentApplier {
         return batch.state().intent().filter(intent -> intent.stamp().equals(stamp));
     }
 
-    private void remember(Operation operation, Decision decision) {
-        TransactionState before = batch.state().transactions();
+    private void remember(Operation operation, StoredDecision decision) {
+        IntentAndDecisions before = batch.state().transactions();
         IdempotencyCheck ids = batch.newIdempotencyCheck();
         ids.record(operation, decision.toReply());
-        batch.setTransactions(new TransactionState(before.intent(), ids.appendTo(before.decisions(), answered)));
+        batch.setTransactions(new IntentAndDecisions(before.intent(), ids.appendTo(before.decisions(), answered)));
     }
 
     private void remove(Intent intent, boolean apply) {
@@ -163,7 +164,7 @@ public final class IntentApplier {
 
     private void setIntent(Optional<Intent> intent) {
         batch.setTransactions(
-                new TransactionState(intent, batch.state().transactions().decisions()));
+                new IntentAndDecisions(intent, batch.state().transactions().decisions()));
     }
 
     private Observed observe(Query query, RowStamp intent, Optional<WriteReply> reply) {

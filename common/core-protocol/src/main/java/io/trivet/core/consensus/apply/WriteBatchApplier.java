@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
@@ -11,14 +12,13 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.TransactionState;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import io.trivet.core.lock.LockChange;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SharedRow;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SharedRow;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -35,7 +35,7 @@ public final class WriteBatchApplier {
     private final long fencingFloor;
     private KeyState state;
     private int changes;
-    private Optional<SharedKey> shared = Optional.empty();
+    private Optional<SharedKeyRules> shared = Optional.empty();
     private boolean tentative;
     private long causalRound;
 
@@ -56,17 +56,17 @@ public final class WriteBatchApplier {
     }
 
     /** Makes the batch follow the rules of linked sites. Call this first. */
-    public void share(SharedKey key) {
+    public void share(SharedKeyRules key) {
         shared = Optional.of(key);
     }
 
     /** Whether this site decides alone about the key. */
     boolean isAtHome() {
-        return shared.map(SharedKey::isAtHome).orElse(true);
+        return shared.map(SharedKeyRules::isAtHome).orElse(true);
     }
 
     boolean isBecomingHome() {
-        return shared.filter(SharedKey::isBecomingHome).isPresent();
+        return shared.filter(SharedKeyRules::isBecomingHome).isPresent();
     }
 
     /** Deletes an expired value. Call this before applying any operation. */
@@ -258,7 +258,7 @@ public final class WriteBatchApplier {
     }
 
     /** A new ETag makes {@code If-Match} fail, and so protects versions that a writer has not seen. */
-    private void store(SharedKey.Change change) {
+    private void store(SharedKeyRules.Change change) {
         boolean same = !change.hasOtherVersions();
         long version = change.content().isValue() ? state.version() + (same ? 0 : 1) : 0;
         KeyClock clock = new KeyClock(nextFencingNumber(), change.shared());
@@ -306,7 +306,7 @@ public final class WriteBatchApplier {
         return next;
     }
 
-    void setTransactions(TransactionState transactions) {
+    void setTransactions(IntentAndDecisions transactions) {
         state = state.withTransactions(transactions);
         keepValue();
     }

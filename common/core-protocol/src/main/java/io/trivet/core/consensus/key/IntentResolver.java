@@ -3,9 +3,9 @@ package io.trivet.core.consensus.key;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.protocol.OperationOutcome;
-import io.trivet.core.consensus.protocol.StepOutcome;
-import io.trivet.core.consensus.protocol.StepOutcome.Ended;
-import io.trivet.core.consensus.protocol.StepOutcome.Fate;
+import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.consensus.protocol.StepReply.Ended;
+import io.trivet.core.consensus.protocol.StepReply.Fate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.Operation;
@@ -129,7 +129,7 @@ public final class IntentResolver {
 
         /** The anchor comes last. Without the anchor's intent, the other keys would drop theirs (T6). */
         private Future<Void> applyEverywhere() {
-            List<Future<StepOutcome>> others = intent.committed().stream()
+            List<Future<StepReply>> others = intent.committed().stream()
                     .map(other -> leadership.env().steps().send(other.key(), new Resolve(other.stamp(), true)))
                     .toList();
             return Future.join(others).compose(applied -> runHere(new Resolve(intent.stamp(), true)));

@@ -13,7 +13,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
-import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sharing.SharedKeyRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class KeyBatch {
     KeyBatch(KeyContext context, Bytes key, ChosenRow before, PurgeWatermark watermark) {
         this.leadership = context.leadership();
         this.answered = context.answered();
-        Optional<SharedKey> shared = context.sharing().of(watermark).flatMap(sharing -> sharing.key(key));
+        Optional<SharedKeyRules> shared = context.sharing().of(watermark).flatMap(sharing -> sharing.key(key));
         long step = shared.isEmpty()
                 ? before.step()
                 : Math.max(before.step(), shared.get().firstStep());

@@ -3,7 +3,7 @@ package io.trivet.core.consensus.key;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.ReadConfirmation;
 import io.trivet.core.consensus.tracking.SentRows;
-import io.trivet.core.sites.SharingCache;
+import io.trivet.core.sharing.SharingCache;
 
 /** The parts of a leader that all its {@link KeyQueue}s use. One reference to them keeps each cached key small. */
 public record KeyContext(

@@ -10,7 +10,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
 import io.trivet.core.consensus.tracking.SentKeyFilter;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PurgeWatermark;
-import io.trivet.core.sites.SharingCache;
+import io.trivet.core.sharing.SharingCache;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

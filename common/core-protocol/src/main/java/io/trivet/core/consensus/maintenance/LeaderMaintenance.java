@@ -6,14 +6,15 @@ import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.tracking.SentRows;
-import io.trivet.core.sites.SharingCache;
+import io.trivet.core.sharing.SharingCache;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.function.IntFunction;
 
 /**
- * Schedules a leader's background work, one task at a time. In order of priority: {@link FailoverVerification},
- * {@link JoiningReplicaSync}, {@link AntiEntropy}, and then {@link Settlement}, {@link ExpirySweep} and {@link Scrub}.
+ * Schedules a leader's background work, one task at a time. In order of priority: {@link NewLeaderVerification},
+ * {@link JoiningReplicaSync}, {@link AntiEntropy}, and then {@link SettledRowMarker}, {@link ExpirySweep} and
+ * {@link Scrub}.
  */
 public final class LeaderMaintenance {
     private final Leadership leadership;
@@ -22,7 +23,7 @@ public final class LeaderMaintenance {
     private final IntFunction<KeyRepair> repairs;
     private final JoiningReplicaSync sync;
     private final AntiEntropy antiEntropy;
-    private final Settlement settledRows;
+    private final SettledRowMarker settledRows;
     private final ExpirySweep sweep;
     private final Scrub scrub;
     private int passes;
@@ -38,7 +39,7 @@ public final class LeaderMaintenance {
         this.repairs = worker -> new KeyRepair(leadership, cache, sent.keys(), worker);
         this.sync = new JoiningReplicaSync(leadership, cache, sent.keys(), repairs, pacer.syncs());
         this.antiEntropy = new AntiEntropy(leadership, cache, sent.missed(), repairs, comparisons);
-        this.settledRows = new Settlement(leadership, sent.unsettled());
+        this.settledRows = new SettledRowMarker(leadership, sent.unsettled());
         this.sweep = new ExpirySweep(leadership, cache, sent.keys(), sharing);
         this.scrub = new Scrub(leadership, repairs, pacer);
     }
@@ -83,7 +84,7 @@ public final class LeaderMaintenance {
             return Future.succeededFuture();
         }
         if (!leadership.isVerified() && leadership.env().hasAcceptor()) {
-            return new FailoverVerification(leadership, cache, comparisons).run();
+            return new NewLeaderVerification(leadership, cache, comparisons).run();
         }
         if (sync.isDue()) {
             return sync.run();

@@ -15,8 +15,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SharingCache;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SharingCache;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -88,7 +88,7 @@ final class TombstonePurge {
 
     private boolean isNeededBySites(PurgeWatermark watermark) {
         Row tombstone = chosenRow.row().orElseThrow();
-        Optional<SharedKey> shared = sharingCache.of(watermark).flatMap(sharing -> sharing.key(queue.key()));
+        Optional<SharedKeyRules> shared = sharingCache.of(watermark).flatMap(sharing -> sharing.key(queue.key()));
         // A site that has become the home must remove the expired version that it has hidden.
         if (shared.flatMap(key -> key.expire(tombstone.state(), leadership.wallClockMillis()))
                 .isPresent()) {

@@ -14,7 +14,7 @@ public sealed interface OperationOutcome
                 OperationOutcome.TooLarge,
                 OperationOutcome.Rejected,
                 OperationOutcome.Unknown,
-                StepOutcome {
+                StepReply {
     /** The write was applied or declined. */
     record Done(WriteReply reply) implements OperationOutcome {}
 

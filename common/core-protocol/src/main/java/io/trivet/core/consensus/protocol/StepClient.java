@@ -11,5 +11,5 @@ public interface StepClient {
     StepClient NONE = (key, step) -> Future.failedFuture("this node does not resolve transactions");
 
     /** Fails if no leader answers in time. The step may then still take effect. */
-    Future<StepOutcome> send(Bytes key, TransactionStep step);
+    Future<StepReply> send(Bytes key, TransactionStep step);
 }

@@ -17,14 +17,14 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
-import io.trivet.core.sites.PartitionSharing;
-import io.trivet.core.sites.PulledRow;
-import io.trivet.core.sites.SharedKey;
-import io.trivet.core.sites.SharedRow;
-import io.trivet.core.sites.SiteId;
-import io.trivet.core.sites.SitePlan;
-import io.trivet.core.sites.VectorClock;
-import io.trivet.core.sites.Version;
+import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.sharing.PulledRow;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.SiteId;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.sharing.VectorClock;
+import io.trivet.core.sharing.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ class SharedWritesTest {
     private static final class Site {
         private final WriteBatchFixture key = new WriteBatchFixture();
         private final String cluster;
-        private SharedKey rules;
+        private SharedKeyRules rules;
 
         Site(String cluster) {
             this.cluster = cluster;
@@ -121,7 +121,7 @@ class SharedWritesTest {
 
     @Test
     void aTouchJoinsTheVersionsOfConcurrentTouches() {
-        eu.key.apply(put("x".repeat(SharedKey.MAX_BYTES_WITHOUT_HOME)));
+        eu.key.apply(put("x".repeat(SharedKeyRules.MAX_BYTES_WITHOUT_HOME)));
         us.pullFrom(eu);
         eu.key.apply(TOUCH);
         us.key.apply(TOUCH);
@@ -175,7 +175,7 @@ class SharedWritesTest {
 
     @Test
     void aKeyWithoutAHomeDeclinesWhatNeedsOne() {
-        Operation.Action large = put("x".repeat(SharedKey.MAX_BYTES_WITHOUT_HOME + 1));
+        Operation.Action large = put("x".repeat(SharedKeyRules.MAX_BYTES_WITHOUT_HOME + 1));
 
         assertEquals(
                 Kind.NOT_AT_HOME,

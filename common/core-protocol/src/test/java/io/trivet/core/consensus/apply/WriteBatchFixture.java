@@ -14,7 +14,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
-import io.trivet.core.sites.SharedKey;
+import io.trivet.core.sharing.SharedKeyRules;
 import java.util.Optional;
 
 /** Runs successive write batches on one key. */
@@ -26,7 +26,7 @@ final class WriteBatchFixture {
     private long step;
     private long wallClockMillis = WALL_CLOCK;
     private long ids;
-    private Optional<SharedKey> shared = Optional.empty();
+    private Optional<SharedKeyRules> shared = Optional.empty();
     private WriteBatchApplier batch = begin();
 
     private WriteBatchApplier begin() {
@@ -36,7 +36,7 @@ final class WriteBatchFixture {
         return next;
     }
 
-    void share(SharedKey rules) {
+    void share(SharedKeyRules rules) {
         shared = Optional.of(rules);
         batch.share(rules);
     }

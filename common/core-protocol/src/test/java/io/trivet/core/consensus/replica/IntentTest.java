@@ -10,17 +10,17 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
+import io.trivet.core.data.Decision;
+import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.TransactionState;
 import io.trivet.core.data.TransactionStep.Decide;
 import io.trivet.core.data.TransactionStep.Inspect;
 import io.trivet.core.data.TransactionStep.Query;
 import io.trivet.core.data.TransactionStep.WriteIntent;
-import io.trivet.core.data.Verdict;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +106,7 @@ class IntentTest {
 
         Future<OperationOutcome> read = leader().execute(KEY, new Operation.Action.Get(), Long.MAX_VALUE);
         cluster.scheduler.advance(PATIENCE_MILLIS / 2);
-        send(new Decide(intent, Optional.of(Verdict.COMMITTED), List.of()));
+        send(new Decide(intent, Optional.of(Decision.COMMITTED), List.of()));
 
         assertEquals(
                 intent,
@@ -148,7 +148,7 @@ class IntentTest {
         send(put("plain"));
 
         assertEquals(
-                TransactionState.NONE,
+                IntentAndDecisions.NONE,
                 leader().cache().knownRow(KEY).orElseThrow().state().transactions());
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.core.consensus.protocol.StepOutcome.Observed;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeyState;

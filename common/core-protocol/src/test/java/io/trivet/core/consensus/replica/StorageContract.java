@@ -19,11 +19,11 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
+import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
-import io.trivet.core.data.TransactionState;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -97,7 +97,9 @@ public abstract class StorageContract {
                 new Intent(next.etag(), TestRows.SOME_ID, 7, 200, Optional.empty(), Optional.of(next), List.of());
         Row claimed = new Row(
                 next.etag(),
-                plain.row().state().withTransactions(new TransactionState(Optional.of(intent), RecentOperations.NONE)));
+                plain.row()
+                        .state()
+                        .withTransactions(new IntentAndDecisions(Optional.of(intent), RecentOperations.NONE)));
         commit(new Row.Entry(plain.key(), claimed), entry("b", 1, 1, "v"), tombstone("c", 1, 1));
 
         assertEquals(List.of(Optional.of(claimed)), read("a"));

@@ -1,0 +1,133 @@
+package io.trivet.core.backup;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupRequest.Step;
+import io.trivet.core.backup.BackupResponse.Status;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Answers the backup requests for the partitions that one lane leads, and limits what they can hold. */
+public final class BackupRequestHandler {
+    /** Enough for more than 100,000 short keys. A gateway takes the outdated keys about once a second. */
+    public static final long DEFAULT_OUTDATED_BYTES = 16 << 20;
+
+    /** Includes the backups of gateways that have died in the last minute. */
+    private static final int MAX_BACKUPS = 8;
+
+    private static final long MAX_SILENCE_MILLIS = 60_000;
+
+    private final Scheduler scheduler;
+    private final Supplier<Optional<LaneReplicas>> replicas;
+    private final OutdatedKeys.Budget budget;
+    private final Map<UUID, Backup> backups = new LinkedHashMap<>();
+
+    private static final class Backup {
+        private final Map<Integer, BackupSession> sessions = new LinkedHashMap<>();
+        private long lastRequestMillis;
+    }
+
+    /** @param replicas returns empty while the lane has none */
+    public BackupRequestHandler(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas, long maxOutdatedBytes) {
+        this.scheduler = scheduler;
+        this.replicas = replicas;
+        this.budget = new OutdatedKeys.Budget(maxOutdatedBytes);
+    }
+
+    public Future<BackupResponse> handle(BackupRequest request) {
+        if (request.step() instanceof Step.End) {
+            end(request.backup());
+            return respond(Status.DONE);
+        }
+        Optional<Leader> leader = replicas.get().flatMap(lane -> lane.activeLeader(request.partition()));
+        return leader.map(leading -> handle(request, leading))
+                .orElseGet(() -> respond(Status.NOT_NOW))
+                .otherwise(BackupResponse.of(Status.NOT_NOW));
+    }
+
+    private Future<BackupResponse> handle(BackupRequest request, Leader leader) {
+        if (request.step() instanceof Step.RaiseFencingFloor raise) {
+            return leader.cache()
+                    .raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(raise.floor()))
+                    .map(BackupResponse.of(Status.DONE));
+        }
+        Optional<Backup> backup = Optional.ofNullable(backups.get(request.backup()));
+        backup.ifPresent(known -> known.lastRequestMillis = scheduler.nowMillis());
+        Optional<BackupSession> session = backup.map(known -> known.sessions.get(request.partition()));
+        if (session.filter(known -> known.isOutdated(request)).isPresent()) {
+            return respond(Status.NOT_NOW);
+        }
+        if (request.step() instanceof Step.Start) {
+            session.ifPresent(BackupSession::close);
+            return respond(start(request, leader));
+        }
+        // A late start can have opened a session that began after the gateway's first page.
+        return session.filter(known -> known.isOpen() && known.startedBy() == request.startedBy())
+                .map(open -> open.handle(request))
+                .orElseGet(() -> respond(Status.START_AGAIN));
+    }
+
+    private Status start(BackupRequest request, Leader leader) {
+        boolean known = backups.containsKey(request.backup());
+        if (!leader.leadership().isVerified() || !known && backups.size() >= MAX_BACKUPS) {
+            return Status.NOT_NOW;
+        }
+        if (!known) {
+            Backup backup = new Backup();
+            backup.lastRequestMillis = scheduler.nowMillis();
+            backups.put(request.backup(), backup);
+            endWhenSilent(request.backup(), backup);
+        }
+        BackupSession session = new BackupSession(
+                leader.cache(),
+                leader.observers(),
+                leader.confirmation(),
+                leader.leadership().env(),
+                replicas.get().orElseThrow().storage(),
+                request,
+                new OutdatedKeys(budget),
+                this::limitMemory);
+        backups.get(request.backup()).sessions.put(request.partition(), session);
+        session.open();
+        return Status.DONE;
+    }
+
+    /** The largest session is likely to belong to a gateway that has died. */
+    private void limitMemory() {
+        while (budget.isExceeded()) {
+            backups.values().stream()
+                    .flatMap(backup -> backup.sessions.values().stream())
+                    .max(Comparator.comparingInt(BackupSession::notedKeys))
+                    .orElseThrow()
+                    .close();
+        }
+    }
+
+    private void endWhenSilent(UUID id, Backup backup) {
+        if (backups.get(id) != backup) {
+            return;
+        }
+        long remaining = backup.lastRequestMillis + MAX_SILENCE_MILLIS - scheduler.nowMillis();
+        if (remaining > 0) {
+            scheduler.schedule(remaining, () -> endWhenSilent(id, backup));
+        } else {
+            end(id);
+        }
+    }
+
+    private void end(UUID id) {
+        Optional.ofNullable(backups.remove(id))
+                .ifPresent(backup -> List.copyOf(backup.sessions.values()).forEach(BackupSession::close));
+    }
+
+    private static Future<BackupResponse> respond(Status status) {
+        return Future.succeededFuture(BackupResponse.of(status));
+    }
+}

@@ -1,0 +1,111 @@
+package io.trivet.core.consensus.replica;
+
+import static io.trivet.core.consensus.replica.ThreeReplicas.P;
+import static io.trivet.core.consensus.replica.ThreeReplicas.SELF;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.WatchFeed;
+import io.trivet.core.watch.WatchPosition;
+import io.vertx.core.Future;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the change feed of a real leader. */
+class WatchFeedTest {
+    private final ThreeReplicas cluster = new ThreeReplicas();
+    private final WatchFeed feed = new WatchFeed(cluster.scheduler, WatchFeed.Limits.DEFAULTS);
+    private long id;
+
+    @BeforeEach
+    void lead() {
+        cluster.open(SELF);
+        feed.attach(() -> Optional.of(cluster.replica()));
+        cluster.replica().tryToLead(P);
+        cluster.scheduler.advance(1_000);
+    }
+
+    private void put(String key) {
+        cluster.execute(key, ++id, new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL), false);
+        cluster.scheduler.advance(10);
+        ReplicaRequest read =
+                new ReplicaRequest.Read(P, cluster.replica().leaderBallots().get(P), List.of(Bytes.utf8(key)));
+        Row row = ((ReplicaResponse.Rows) cluster.replica().handle(read).result())
+                .rows()
+                .get(0)
+                .orElseThrow();
+        feed.onChosen(P, Bytes.utf8(key), row);
+    }
+
+    private ChangeBatch.PartitionChanges since(WatchPosition position) {
+        ChangePoll poll = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, position)), false, 0);
+        return feed.poll("gateway", poll).result().partitions().get(0);
+    }
+
+    /** The new ballot may never be promised. A position under it would then be ahead of the real leader's. */
+    @Test
+    void noWatchStartsDuringABallotRenewal() {
+        cluster.othersAreSilent = true;
+        cluster.replica()
+                .activeLeader(P)
+                .orElseThrow()
+                .leadership()
+                .reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
+        ChangePoll first = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, WatchPosition.NONE)), false, 0);
+        ChangeBatch received = feed.poll("gateway", first).result();
+        assertEquals(List.of(), received.partitions());
+        assertEquals(List.of(P), received.notLeading());
+    }
+
+    private static List<String> keys(ChangeBatch.PartitionChanges part) {
+        return part.changes().stream()
+                .map(Change::key)
+                .map(key -> new String(key.array()))
+                .toList();
+    }
+
+    @Test
+    void aReturningWatcherGetsAllMissedChanges() {
+        WatchPosition before = since(WatchPosition.NONE).to();
+        put("a");
+        ChangeBatch.PartitionChanges received = since(before);
+        assertEquals(List.of("a"), keys(received));
+        cluster.scheduler.advance(60_001);
+        put("b");
+        put("c");
+        assertEquals(
+                List.of("a", "b", "c"),
+                keys(since(received.to())).stream().sorted().toList());
+    }
+
+    /** A gateway may poll every few milliseconds, so responses that stay in memory add up. */
+    @Test
+    void anAnsweredLongPollReleasesItsResponse() {
+        WeakReference<ChangeBatch> response = new WeakReference<>(answerLongPoll());
+        System.gc();
+        assertNull(response.get());
+    }
+
+    private ChangeBatch answerLongPoll() {
+        WatchPosition before = since(WatchPosition.NONE).to();
+        Future<ChangeBatch> response =
+                feed.poll("gateway", new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, before)), true, 5_000));
+        put("a");
+        cluster.scheduler.advance(10);
+        assertEquals(List.of("a"), keys(response.result().partitions().get(0)));
+        return response.result();
+    }
+}
