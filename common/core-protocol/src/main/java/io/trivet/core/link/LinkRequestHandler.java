@@ -17,7 +17,7 @@ public final class LinkRequestHandler {
     private final Map<Integer, AgingLog> logs = new HashMap<>();
 
     /** A partition's log, with the time and the sequence number of its last regular ballot renewal. */
-    private record AgingLog(PullLog log, long renewedAt, long renewedSequence) {}
+    private record AgingLog(SharedKeyLog log, long renewedAt, long renewedSequence) {}
 
     /** @param replicas returns empty while the lane has none */
     public LinkRequestHandler(Supplier<Optional<LaneReplicas>> replicas, LinkSettings settings) {
@@ -92,7 +92,7 @@ public final class LinkRequestHandler {
         // The ballot of a paused leader may never win, and an unverified leader's database may lack chosen rows.
         LinkException.require(
                 !leader.leadership().isPaused() && leader.leadership().isVerified(), "the leader is not ready");
-        PullLog log = logOf(leader, sharing, read.partition());
+        SharedKeyLog log = logOf(leader, sharing, read.partition());
         PullPageBuilder reader =
                 new PullPageBuilder(lane, leader.leadership(), leader.cache(), leader::read, sharing, log, settings);
         // A replaced leader would miss the newest changes (L6).
@@ -105,16 +105,16 @@ public final class LinkRequestHandler {
                 }));
     }
 
-    private PullLog logOf(Leader leader, PartitionSharing sharing, int partition) {
-        Optional<PullLog> present = Optional.ofNullable(logs.get(partition)).map(AgingLog::log);
+    private SharedKeyLog logOf(Leader leader, PartitionSharing sharing, int partition) {
+        Optional<SharedKeyLog> present = Optional.ofNullable(logs.get(partition)).map(AgingLog::log);
         if (present.filter(log ->
                         log.follows(sharing.planHash()) && leader.observers().contains(log))
                 .isPresent()) {
             return present.get();
         }
         present.ifPresent(leader.observers()::remove);
-        long sequence = present.map(PullLog::newestSequence).orElse(0L) + 1;
-        PullLog log = new PullLog(sharing, leader.leadership().ballot(), sequence, settings.logBytes());
+        long sequence = present.map(SharedKeyLog::newestSequence).orElse(0L) + 1;
+        SharedKeyLog log = new SharedKeyLog(sharing, leader.leadership().ballot(), sequence, settings.logBytes());
         leader.observers().add(log);
         logs.put(
                 partition,

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The progress of another site in the changes of one partition.
  *
  * @param since the site has all rows with a lower ballot
- * @param log names the {@link PullLog} that {@code sequence} belongs to
+ * @param log names the {@link SharedKeyLog} that {@code sequence} belongs to
  * @param scanFrom present while the site still lacks the keys from here on that have changed before the log's position
  * @param sent the work of an earlier scan that a failover has interrupted
  */

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Builds one {@link PullPage} at a verified leader: first the keys of the {@link PullLog}, then those of a running
+ * Builds one {@link PullPage} at a verified leader: first the keys of the {@link SharedKeyLog}, then those of a running
  * scan. It reads each row through the key's queue, so that it sends only chosen rows.
  */
 final class PullPageBuilder {
@@ -37,7 +37,7 @@ final class PullPageBuilder {
     private final Function<Bytes, Future<OperationOutcome>> readAfterIntent;
     private final Ballot ballot;
     private final PartitionSharing sharing;
-    private final PullLog log;
+    private final SharedKeyLog log;
     private final LinkSettings settings;
     private final Map<Bytes, SharedRow> rows = new TreeMap<>();
 
@@ -50,7 +50,7 @@ final class PullPageBuilder {
             KeyCache cache,
             Function<Bytes, Future<OperationOutcome>> readAfterIntent,
             PartitionSharing sharing,
-            PullLog log,
+            SharedKeyLog log,
             LinkSettings settings) {
         this.replicas = replicas;
         this.leadership = leadership;

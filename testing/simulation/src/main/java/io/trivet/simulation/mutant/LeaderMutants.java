@@ -23,7 +23,8 @@ final class LeaderMutants {
                                     .onSuccess(done::tryComplete).onFailure(done::tryFail);
                             leadership.env().scheduler().schedule(12, () -> {
                                 if (!done.future().isComplete()) {
-                                    new KeyLearner(leadership, memory, key).learn(queue).onComplete(r -> done.tryComplete());
+                                    new KeyLearner(leadership, memory, key).learn(queue)
+                                            .onComplete(r -> done.tryComplete());
                                 }
                             });
                             return done.future();""")),
@@ -42,9 +43,9 @@ final class LeaderMutants {
                     8_000,
                     in("KeyRepair")
                             .insertBefore("return queue.enqueue(", """
-                            if (true) return read(key).onSuccess(stored -> leadership.env().scheduler().schedule(150, () ->
-                                    queue.enqueue(() -> queue.ensureKnown().compose(v -> reconcile(queue, stored)))))
-                                    .mapEmpty();""")
+                            if (true) return read(key).onSuccess(stored -> proposer.env().scheduler().schedule(150,
+                                    () -> queue.enqueue(() -> queue.ensureKnown()
+                                            .compose(v -> reconcile(queue, stored))))).mapEmpty();""")
                             .replace(
                                     ": queue.overwriteOrphan()",
                                     ": queue.propose(stored.get().withBallot(leadership.ballot()), \"orphan\")")

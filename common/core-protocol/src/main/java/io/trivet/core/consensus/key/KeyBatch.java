@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class KeyBatch {
     private final Leadership leadership;
-    private final AnsweredOperations answered;
+    private final FinishedOperations finished;
     private final WriteBatchApplier writes;
     private final PurgeWatermark watermark;
     private final ValueMemory memory;
@@ -35,7 +35,7 @@ final class KeyBatch {
 
     KeyBatch(KeyContext context, Bytes key, ChosenRow before, PurgeWatermark watermark) {
         this.leadership = context.leadership();
-        this.answered = context.answered();
+        this.finished = context.finished();
         Optional<SharedKeyRules> shared = context.sharing().of(watermark).flatMap(sharing -> sharing.key(key));
         long step = shared.isEmpty()
                 ? before.step()
@@ -85,7 +85,7 @@ final class KeyBatch {
         }
         return hasNoRoomFor(step)
                 ? Rejected.because(Reason.OVERLOADED)
-                : new IntentApplier(writes, watermark.newestId(), answered::contains).apply(request.operation(), step);
+                : new IntentApplier(writes, watermark.newestId(), finished::contains).apply(request.operation(), step);
     }
 
     /** An intent keeps its row in the cache. Some memory must remain to load the anchor that ends it. */
@@ -114,7 +114,7 @@ final class KeyBatch {
 
     /** Returns empty if the batch has changed nothing. */
     Optional<Row> row() {
-        return writes.hasChanges() ? Optional.of(writes.toRow(answered::contains)) : Optional.empty();
+        return writes.hasChanges() ? Optional.of(writes.toRow(finished::contains)) : Optional.empty();
     }
 
     /** Call this once the row is chosen. Reads see the state before the next intent. */

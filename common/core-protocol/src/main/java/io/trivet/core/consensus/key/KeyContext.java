@@ -11,7 +11,7 @@ public record KeyContext(
         ReadConfirmation confirmation,
         SentRows sent,
         IntentResolver intents,
-        AnsweredOperations answered,
+        FinishedOperations finished,
         SharingCache sharing,
         LargeLockThrottle largeLocks,
         ValueMemory memory) {}

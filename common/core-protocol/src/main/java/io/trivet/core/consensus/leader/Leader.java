@@ -4,7 +4,7 @@ import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.BallotGenerator;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.ReadConfirmation;
-import io.trivet.core.consensus.key.AnsweredOperations;
+import io.trivet.core.consensus.key.FinishedOperations;
 import io.trivet.core.consensus.key.IntentResolver;
 import io.trivet.core.consensus.key.KeyContext;
 import io.trivet.core.consensus.maintenance.LeaderMaintenance;
@@ -44,11 +44,11 @@ public final class Leader {
         this.confirmation = new ReadConfirmation(leadership, lane.confirmations());
         this.sent = new SentRows(leadership.settings().limits().missedKeys());
         IntentResolver intents = new IntentResolver(leadership, this::execute);
-        AnsweredOperations answered = new AnsweredOperations();
+        FinishedOperations finished = new FinishedOperations();
         KeyContext keys = new KeyContext(
-                leadership, confirmation, sent, intents, answered, sharing, lane.largeLocks(), lane.cacheBudget());
+                leadership, confirmation, sent, intents, finished, sharing, lane.largeLocks(), lane.cacheBudget());
         this.cache = new KeyCache(keys, lane.cacheBudget());
-        this.intake = new OperationIntake(leadership, cache, answered);
+        this.intake = new OperationIntake(leadership, cache, finished);
         this.scans = lane.scans();
         this.maintenance = new LeaderMaintenance(leadership, cache, sent, sharing, scans);
     }

@@ -3,7 +3,7 @@ package io.trivet.core.consensus.leader;
 import io.trivet.core.consensus.apply.IntentApplier;
 import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.Leadership;
-import io.trivet.core.consensus.key.AnsweredOperations;
+import io.trivet.core.consensus.key.FinishedOperations;
 import io.trivet.core.consensus.key.PendingOperation;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
@@ -19,15 +19,15 @@ import java.util.List;
 final class OperationIntake {
     private final Leadership leadership;
     private final KeyCache cache;
-    private final AnsweredOperations answered;
+    private final FinishedOperations finished;
     private final List<PendingOperation> beforeElection = new ArrayList<>();
     private int pendingCount;
     private final Runnable onAnswered = () -> pendingCount--;
 
-    OperationIntake(Leadership leadership, KeyCache cache, AnsweredOperations answered) {
+    OperationIntake(Leadership leadership, KeyCache cache, FinishedOperations finished) {
         this.leadership = leadership;
         this.cache = cache;
-        this.answered = answered;
+        this.finished = finished;
     }
 
     Future<OperationResponse> submit(OperationRequest request) {
@@ -70,7 +70,7 @@ final class OperationIntake {
         if (!pending.checkDeadline(leadership.nowMillis())) {
             return;
         }
-        answered.learnFrom(pending.operation());
+        finished.learnFrom(pending.operation());
         cache.get(pending.operation().key()).submit(pending);
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * The shared keys that one leader has recently changed, oldest first. It holds no values, and serves all links. A link
  * that falls behind it scans the partition instead, so a long separation needs no memory.
  */
-final class PullLog implements WriteObservers.Observer {
+final class SharedKeyLog implements WriteObservers.Observer {
     /** The estimated size of an entry without its key. */
     private static final int ENTRY_BYTES = 96;
 
@@ -33,7 +33,7 @@ final class PullLog implements WriteObservers.Observer {
      * @param name the leader's ballot
      * @param sequence must exceed the numbers of an earlier log with this name, so that its cursors do not match
      */
-    PullLog(PartitionSharing sharing, Ballot name, long sequence, int maxBytes) {
+    SharedKeyLog(PartitionSharing sharing, Ballot name, long sequence, int maxBytes) {
         this.newest = sequence;
         this.evicted = sequence;
         this.sharing = sharing;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Knows which operations the gateways have finished. A full row drops such operations first. */
-public final class AnsweredOperations {
+public final class FinishedOperations {
     private static final int MAX_GATEWAYS = 1_000;
 
     private final Map<Integer, OperationId> answeredBelow = new LinkedHashMap<>(16, 0.75f, true) {
