@@ -57,7 +57,7 @@ final class ClusterMapManager {
     private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
     private final CommandOrder order = new CommandOrder();
-    private Optional<ReplicatedClusterMap> leadership = Optional.empty();
+    private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
     private long publishedAt;
     private boolean changing;
@@ -89,18 +89,18 @@ final class ClusterMapManager {
     /** @param exit gets the reason if this release does not fit the chosen map */
     void start(Consumer<String> exit) {
         exitAsMisfit = exit;
-        maps.onNewer(map -> leadership.ifPresent(current -> current.reconfigure(map.mapVoters())));
+        maps.onNewer(map -> replicatedMap.ifPresent(current -> current.reconfigure(map.mapVoters())));
         tick();
     }
 
     void stop() {
         stopped = true;
-        leadership.ifPresent(current -> current.resign("this controller is stopping"));
+        replicatedMap.ifPresent(current -> current.resign("this controller is stopping"));
     }
 
     /** Whether the map voters have accepted this controller as their leader. */
     boolean isLeading() {
-        return leadership.filter(current -> current.leadership().isLeading()).isPresent();
+        return replicatedMap.filter(current -> current.leadership().isLeading()).isPresent();
     }
 
     private void tick() {
@@ -108,10 +108,10 @@ final class ClusterMapManager {
             return;
         }
         scheduler.schedule(candidacy.jittered(TICK_MILLIS), this::tick);
-        leadership = leadership.filter(current -> !current.leadership().hasEnded());
+        replicatedMap = replicatedMap.filter(current -> !current.leadership().hasEnded());
         if (!candidacy.isActive(discovery, session.get())) {
-            leadership.ifPresent(current -> current.resign("another controller is active"));
-        } else if (leadership.isEmpty()) {
+            replicatedMap.ifPresent(current -> current.resign("another controller is active"));
+        } else if (replicatedMap.isEmpty()) {
             tryToLead();
         } else if (isLeading() && maps.newest().isPresent()) {
             maintain(maps.newest().get());
@@ -149,7 +149,7 @@ final class ClusterMapManager {
                     }
                 });
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, Release.OWN);
-        leadership = Optional.of(attempt);
+        replicatedMap = Optional.of(attempt);
         return attempt;
     }
 
@@ -193,7 +193,7 @@ final class ClusterMapManager {
         }
         if (!changing && maintenance.next(map).isPresent()) {
             changing = true;
-            change(leadership.orElseThrow(), known -> known.flatMap(this::nextMaintained))
+            change(replicatedMap.orElseThrow(), known -> known.flatMap(this::nextMaintained))
                     .onFailure(cause ->
                             LOG.warn("An update of the cluster map failed and will be retried: {}", cause.getMessage()))
                     .onComplete(done -> changing = false);
@@ -229,7 +229,7 @@ final class ClusterMapManager {
         if (command instanceof AdminCommand.Rebalance) {
             maintenance.markDownWorkersLost();
         }
-        return execute(leadership.orElseThrow(), new CommandAttempt(command), maintenance::clusterHealth);
+        return execute(replicatedMap.orElseThrow(), new CommandAttempt(command), maintenance::clusterHealth);
     }
 
     private boolean lacksVoterQuorum(ClusterMap map) {
@@ -264,7 +264,7 @@ final class ClusterMapManager {
         LOG.warn(
                 "Recovering the cluster map without a quorum: an operator has declared workers {} lost",
                 command.lost());
-        leadership.ifPresent(current -> current.resign("a recovery replaces the map voters"));
+        replicatedMap.ifPresent(current -> current.resign("a recovery replaces the map voters"));
         ReplicatedClusterMap attempt = lead(proposal.mapVoters(), Optional.of(proposal));
         // Reuse the same health data. Newer data could select other voters than those that are being asked.
         return attempt.elected()

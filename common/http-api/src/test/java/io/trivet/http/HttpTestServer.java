@@ -36,7 +36,7 @@ import java.util.Random;
 final class HttpTestServer implements AutoCloseable {
     final InMemoryWorkers workers = new InMemoryWorkers(FakeAdminCluster.MAP);
     final FakeAdminCluster cluster = new FakeAdminCluster();
-    final InMemoryChangeSource leaders = new InMemoryChangeSource();
+    final InMemoryWatchFeedClient leaders = new InMemoryWatchFeedClient();
     final FakeBackend backend = new FakeBackend(workers);
     final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);

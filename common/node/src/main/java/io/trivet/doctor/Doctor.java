@@ -33,7 +33,7 @@ public final class Doctor {
     private final NodeList nodeList;
     private final ClusterInfo cluster;
     private final LinkProbe probe;
-    private final SameServerWarning sharedServer;
+    private final SameServerWarning sameServer;
     private final CachedResult<NodeFacts> facts;
     private final CachedResult<JsonObject> diagnosis;
     private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
@@ -51,7 +51,7 @@ public final class Doctor {
         this.nodeList = nodeList;
         this.cluster = cluster;
         this.probe = new LinkProbe(endpoint, scheduler, isRelayed);
-        this.sharedServer = new SameServerWarning(this, scheduler, nodeList, cluster);
+        this.sameServer = new SameServerWarning(this, scheduler, nodeList, cluster);
         this.facts = new CachedResult<>(scheduler, this::measure);
         this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
     }
@@ -68,7 +68,7 @@ public final class Doctor {
 
     /** A worker calls this for each heartbeat that it receives. */
     public void warnIfServerIsShared(NodeInfo sender) {
-        sharedServer.onHeartbeat(sender);
+        sameServer.onHeartbeat(sender);
     }
 
     /** Returns the response to {@code GET /v1/diagnosis}. Callers share the result, and must not change it. */

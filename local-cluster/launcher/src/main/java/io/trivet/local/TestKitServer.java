@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The program that runs one cluster for the test kit. It reads a command from each line of its standard input, and
- * prints a reply. Both are a {@link TestKitCodec}. The first line describes the cluster.
+ * prints a reply. {@link TestKitCodec} encodes both. The first line describes the cluster.
  *
  * <p>The program destroys the cluster when its input ends. The system closes that pipe even if the test is killed.
  */

@@ -45,18 +45,20 @@ final class ArchitectureTest {
         assertTrue(upwardDependencies(order).contains("Acceptor.java uses core.data"));
     }
 
-    /** Java cannot limit a public class to some packages. Code elsewhere could bypass the rules of a key's queue. */
+    /** Java cannot limit a public method to some packages. Code elsewhere could bypass the rules of a key's queue. */
     @Test
-    void onlyTheLeaderUsesItsInnerPackages() throws IOException {
-        Set<String> inner = Set.of("core.consensus.key", "core.consensus.maintenance", "core.consensus.apply");
-        List<Path> users = new ArrayList<>();
+    void onlyTheLeaderUsesItsInnerParts() throws IOException {
+        String innerPackage = "\\.consensus\\.(?:apply|key|maintenance)\\.";
+        String innerMethod = "\\bcache(?:\\(\\))?\\s*\\.(?:get|all|clear)\\(|\\.(?:proposer|runningWork|markVerified)\\(";
+        List<String> uses = new ArrayList<>();
         for (Path file : productFiles()) {
-            if (!packageOf(file).startsWith("core.consensus.")
-                    && !Collections.disjoint(inner, findAll(file, USED_PACKAGE))) {
-                users.add(file.getFileName());
+            boolean knowsConsensus = !findAll(file, "^import (io.trivet.core.consensus)").isEmpty();
+            if (knowsConsensus && !packageOf(file).startsWith("core.consensus.")) {
+                findAll(file, "(" + innerPackage + "|" + innerMethod + ")")
+                        .forEach(use -> uses.add(file.getFileName() + " uses " + use));
             }
         }
-        assertEquals(List.of(), users);
+        assertEquals(List.of(), uses);
     }
 
     @Test

@@ -34,7 +34,7 @@ class InternalApiTest {
             SessionClusterManager     stops the threads and the name resolver that a closed Vert.x leaves behind
             SessionFactory            recognizes a harmless exception of the event bus by its stack trace
             SharedDataProvider        implements a service interface of Vert.x that has an internal parameter
-            SameEventLoopTransport  shares an event loop between two instances of Vert.x, and guards the bus port
+            SameEventLoopTransport    shares an event loop between two instances of Vert.x, and guards the bus port
             VertxContext              gives the client promises, timers and close hooks on a context, and metrics
             VertxScheduler            reports exceptions from listeners of futures without a context
             """;

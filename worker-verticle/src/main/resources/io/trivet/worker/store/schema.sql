@@ -2,7 +2,7 @@
 -- No table lets vacuum truncate it, because that would block other statements.
 
 -- One row: the database's identity, its number of starts (incarnation), and the newest saved cluster map.
--- timeline is the last PostgreSQL timeline that the worker has accepted; see FailoverCheck.java.
+-- timeline is the last PostgreSQL timeline that the worker has accepted; see PromotedDatabaseCheck.java.
 -- schema_version counts the scripts that have run. cluster_version is the highest of all saved maps, and release is
 -- the last one to start. Every release reads these three columns before it changes anything, so they never change.
 create table node (

@@ -104,7 +104,7 @@ public final class BackupRequestHandler {
         while (budget.isExceeded()) {
             backups.values().stream()
                     .flatMap(backup -> backup.sessions.values().stream())
-                    .max(Comparator.comparingInt(BackupSession::notedKeys))
+                    .max(Comparator.comparingInt(BackupSession::outdatedKeys))
                     .orElseThrow()
                     .close();
         }

@@ -38,7 +38,7 @@ final class BackupSession implements WriteObservers.Observer {
     private final BackupRequest start;
     private final Bytes prefix;
     private final OutdatedKeys outdated;
-    private final Runnable onNoted;
+    private final Runnable onOutdated;
     private final Set<Bytes> running = new HashSet<>();
     private Optional<Hold> hold = Optional.empty();
     private long lastNumber;
@@ -54,7 +54,7 @@ final class BackupSession implements WriteObservers.Observer {
             ReplicaStorage storage,
             BackupRequest start,
             OutdatedKeys outdated,
-            Runnable onNoted) {
+            Runnable onOutdated) {
         this.cache = cache;
         this.observers = observers;
         this.confirmation = confirmation;
@@ -63,7 +63,7 @@ final class BackupSession implements WriteObservers.Observer {
         this.start = start;
         this.prefix = ((Step.Start) start.step()).prefix();
         this.outdated = outdated;
-        this.onNoted = onNoted;
+        this.onOutdated = onOutdated;
         this.lastNumber = start.number();
     }
 
@@ -84,7 +84,7 @@ final class BackupSession implements WriteObservers.Observer {
         return observers.contains(this);
     }
 
-    int notedKeys() {
+    int outdatedKeys() {
         return outdated.size();
     }
 
@@ -232,7 +232,7 @@ final class BackupSession implements WriteObservers.Observer {
                             knownRow(key)
                                     .map(row -> row.state().variableBytes())
                                     .orElse(0)));
-            onNoted.run();
+            onOutdated.run();
         }
     }
 

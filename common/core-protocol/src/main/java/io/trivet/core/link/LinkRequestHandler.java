@@ -93,12 +93,12 @@ public final class LinkRequestHandler {
         LinkException.require(
                 !leader.leadership().isPaused() && leader.leadership().isVerified(), "the leader is not ready");
         SharedKeyLog log = logOf(leader, sharing, read.partition());
-        PullPageBuilder reader =
+        PullPageBuilder builder =
                 new PullPageBuilder(lane, leader.leadership(), leader.cache(), leader::read, sharing, log, settings);
         // A replaced leader would miss the newest changes (L6).
         return leader.confirmation()
                 .request()
-                .compose(confirmed -> reader.read(read))
+                .compose(confirmed -> builder.read(read))
                 .compose(page -> sharing(leader, read.planHash()).map(unchanged -> {
                     LinkException.require(leader.observers().contains(log), "another leader may have written");
                     return page;

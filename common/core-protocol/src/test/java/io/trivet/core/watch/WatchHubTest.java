@@ -19,7 +19,7 @@ class WatchHubTest {
     private static final WatchFilter VALUES = new WatchFilter(Bytes.EMPTY, true);
 
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final FakeChangeSource lane = new FakeChangeSource(scheduler);
+    private final FakeWatchFeedClient lane = new FakeWatchFeedClient(scheduler);
     private final WatchHub hub = new WatchHub(lane, scheduler, new WatchHub.Settings(1_000, 10_000));
 
     /** Adds a watcher and gives it time to become ready. */
@@ -32,7 +32,7 @@ class WatchHubTest {
 
     private SlowWatchListener resumeFrom(String id) {
         SlowWatchListener client = new SlowWatchListener();
-        hub.watch(KEYS, WatchCursor.decode(id, FakeChangeSource.PARTITIONS), client)
+        hub.watch(KEYS, WatchCursor.decode(id, FakeWatchFeedClient.PARTITIONS), client)
                 .orElseThrow();
         return client;
     }
@@ -141,13 +141,13 @@ class WatchHubTest {
     @Test
     void limitsThePartitionsPerCatchUpPoll() {
         String id = watching(KEYS).id;
-        for (int partition = 0; partition < FakeChangeSource.PARTITIONS; partition++) {
+        for (int partition = 0; partition < FakeWatchFeedClient.PARTITIONS; partition++) {
             lane.change(partition, "k" + partition);
         }
         SlowWatchListener resumed = resumeFrom(id);
         scheduler.advance(300);
         assertEquals(List.of(16, 4), lane.catchUpPollSizes);
-        assertEquals(FakeChangeSource.PARTITIONS + 1, resumed.events.size(), "all changes and the ready event");
+        assertEquals(FakeWatchFeedClient.PARTITIONS + 1, resumed.events.size(), "all changes and the ready event");
     }
 
     @Test
@@ -205,7 +205,7 @@ class WatchHubTest {
         lane.forget();
         scheduler.advance(1_500);
         assertEquals(List.of("missing"), client.events);
-        lane.withoutLeader = FakeChangeSource.NO_PARTITION;
+        lane.withoutLeader = FakeWatchFeedClient.NO_PARTITION;
         scheduler.advance(500);
         assertEquals(List.of("missing", "reset", "ready false"), client.events);
     }

@@ -167,6 +167,9 @@ public final class RequestQueue {
     }
 
     private void startWaiting() {
+        if (waiting.isEmpty()) {
+            return;
+        }
         loop.runWhile(() -> !waiting.isEmpty() && hasFreeSlot(), () -> {
             Waiting next = waiting.iterator().next();
             boolean inTime = scheduler.nowMillis() - next.since <= maxWaitMillis(next.timeoutMillis);

@@ -25,7 +25,7 @@ final class BackupWorkload {
         this.outdatedBytes = random.oneIn(5) ? 400 : BackupRequestHandler.DEFAULT_OUTDATED_BYTES;
     }
 
-    BackupRequestHandler newLaneBackups(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas) {
+    BackupRequestHandler newRequestHandler(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas) {
         return new BackupRequestHandler(scheduler, replicas, outdatedBytes);
     }
 

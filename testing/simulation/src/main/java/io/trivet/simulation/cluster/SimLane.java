@@ -56,7 +56,7 @@ final class SimLane implements StallDetectingStorage.Listener {
         this.index = index;
         this.watchFeed = cluster.watchWorkload().map(watchWorkload -> watchWorkload.newWatchFeed(process.time()));
         this.watchFeed.ifPresent(watched -> watched.attach(() -> replicas));
-        this.backups = cluster.backupWorkload().map(load -> load.newLaneBackups(process.time(), () -> replicas));
+        this.backups = cluster.backupWorkload().map(load -> load.newRequestHandler(process.time(), () -> replicas));
         this.linkRequests = cluster.world().site().map(site -> new LinkRequestHandler(() -> replicas, site.settings()));
         this.store = newStore();
     }

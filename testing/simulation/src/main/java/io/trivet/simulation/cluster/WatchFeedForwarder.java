@@ -5,7 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.watch.WatchFeed;
 
-/** Passes consensus events on to the change feed, as a real worker's lane does. */
+/** Passes consensus events on to the watch feed, as a real worker's lane does. */
 final class WatchFeedForwarder extends SimulationListener {
 
     private final WatchFeed watchFeed;

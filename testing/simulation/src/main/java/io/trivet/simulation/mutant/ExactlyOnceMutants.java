@@ -23,7 +23,7 @@ final class ExactlyOnceMutants {
                     4_000,
                     in("KeyBatch")
                             .insertAfter("class KeyBatch {", "KeyContext context;")
-                            .insertAfter("this.finished = context.answered();", "this.context = context;")
+                            .insertAfter("this.finished = context.finished();", "this.context = context;")
                             .insertAfter("respondIfRejected(pending);", """
                             if (writes.hasChanges() && !pending.request().mayBeDuplicate()
                                     && pending.outcome() instanceof OperationOutcome.Done d && d.reply().isDecline()) {

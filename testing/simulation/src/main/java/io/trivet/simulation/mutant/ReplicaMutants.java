@@ -10,7 +10,7 @@ final class ReplicaMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "a promise is sent before it is durable",
-                    in("AcceptorResponse").insertBefore("return storage.commit(write)", """
+                    in("DurableAnswer").insertBefore("return storage.commit(write)", """
                             if (write.acceptorState().isPresent() && write.rows().isEmpty()) {
                                 storage.commit(write);
                                 return Future.succeededFuture(toResponse.apply(new CommitResult(java.util.List.of())));

@@ -11,7 +11,7 @@ public record ChaosMutant(String name, String text, SourcePatch patch) {
             new ChaosMutant(
                     "early-answer",
                     "an acceptor answers before the commit",
-                    SourcePatch.in("AcceptorResponse").replace("return storage.commit(write).map(toResponse);", """
+                    SourcePatch.in("DurableAnswer").replace("return storage.commit(write).map(toResponse);", """
                             storage.commit(write);
                             var stored = write.rows().stream().map(row -> ReplicaStorage.RowStatus.STORED).toList();
                             return Future.succeededFuture(toResponse.apply(new CommitResult(stored)));""")),

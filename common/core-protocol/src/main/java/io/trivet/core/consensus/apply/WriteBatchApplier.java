@@ -112,7 +112,9 @@ public final class WriteBatchApplier {
         theirs.flatMap(row -> shared.get().merge(state, row, wallClockMillis)).ifPresent(change -> {
             store(change);
             // Watches take a tombstone for an expiry if its ETag is the row's last step.
-            changes += state.isPresent() ? 0 : 1;
+            if (!state.isPresent()) {
+                changes++;
+            }
         });
         return new OperationOutcome.Done(reply(theirs.isPresent() ? Kind.REPLACED : Kind.PRECONDITION_FAILED, 0));
     }

@@ -28,7 +28,7 @@ public final class Leadership {
     private boolean verified;
     private int leaderHint = Rejected.NO_HINT;
 
-    /** Learns of each change of phase or ballot, after it has happened. */
+    /** Learns of these changes after they have happened. */
     public interface Listener {
         void onElected();
 

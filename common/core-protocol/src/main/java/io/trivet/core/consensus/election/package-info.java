@@ -4,9 +4,9 @@
  * <ol>
  *   <li>{@link BallotGenerator} makes a ballot above all that this node has seen.
  *   <li>{@link Leadership} lets a {@link Proposer} collect promises from a quorum (Paxos phase one).
- *   <li>All later requests go through that proposer, mostly as a {@link RetryingRequest}.
+ *   <li>That proposer checks all later responses. {@link RetryingRequest} resends until enough have arrived.
  *   <li>Before a read is answered, {@link ReadConfirmation} asks a quorum whether the ballot still holds.
- *   <li>For new replicas or a purge, {@link BallotRenewal} waits for the {@link RunningWork} and takes a higher ballot.
+ *   <li>{@link BallotRenewal} waits for the {@link RunningWork} and takes a higher ballot, for example before a purge.
  *   <li>The leadership ends when a replica reports a higher promise, or when the leader resigns.
  * </ol>
  */

@@ -27,7 +27,7 @@ public final class ChosenRow {
         this.key = key;
     }
 
-    public void learn(Optional<Row> found, boolean isStoredLocally) {
+    void learn(Optional<Row> found, boolean isStoredLocally) {
         restore(found, isStoredLocally);
         Leadership leadership = context.leadership();
         leadership.env().listener().onLearned(leadership.partition(), leadership.ballot(), key, found);

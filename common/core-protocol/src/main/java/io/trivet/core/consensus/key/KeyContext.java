@@ -5,7 +5,7 @@ import io.trivet.core.consensus.election.ReadConfirmation;
 import io.trivet.core.consensus.tracking.SentRows;
 import io.trivet.core.sharing.SharingCache;
 
-/** The parts of a leader that all its {@link KeyQueue}s use. One reference to them keeps each cached key small. */
+/** The parts of a leader that all its {@link KeyQueue}s use. A reference to each would make every key larger. */
 public record KeyContext(
         Leadership leadership,
         ReadConfirmation confirmation,

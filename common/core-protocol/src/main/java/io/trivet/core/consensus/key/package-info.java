@@ -7,7 +7,7 @@
  *       the newest row, it <i>restamps</i> that row: it writes the row again under the leader's ballot.
  *   <li>{@link KeyBatch} turns the waiting writes into one row, and {@link AcceptRound} has it chosen (Paxos phase
  *       two).
- *   <li>A read of a known key skips these steps. It waits only for a confirmation of the leadership.
+ *   <li>A read of a known key skips these steps, unless the key has an intent or has expired.
  *   <li>A transaction's intent blocks the key. {@link IntentResolver} ends the intent if its gateway does not.
  * </ol>
  */

@@ -6,7 +6,7 @@
  *       cached.
  *   <li>{@link JoiningReplicaSync} fills new replicas.
  *   <li>{@link AntiEntropy} finds what replicas lack, by a {@link ReplicaComparison} if necessary. {@link KeyRepair}
- *       sends it, or overwrites an <i>orphan</i>: a row of an earlier ballot that is above the chosen row.
+ *       sends it, or overwrites an <i>orphan</i>: a row of an earlier ballot above the chosen row, but on no quorum.
  *   <li>{@link SettledRowMarker} spares later comparisons the rows that all replicas have.
  *   <li>{@link ExpirySweep} deletes expired values and starts each {@link TombstonePurge}. {@link Scrub} slowly
  *       compares all rows.

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /**
  * The Paxos acceptor of one partition: it promises ballots, accepts rows, and answers queries under the promised
- * ballot. It decides in memory, in order of arrival, and leaves all I/O to the {@link AcceptorResponse}.
+ * ballot. It decides in memory, in order of arrival, and leaves all I/O to the {@link DurableAnswer}.
  */
 public final class Acceptor {
     private final int partition;
@@ -41,7 +41,7 @@ public final class Acceptor {
         this.durablePromise = recovered.promised();
     }
 
-    public AcceptorResponse decide(ReplicaRequest request) {
+    public DurableAnswer decide(ReplicaRequest request) {
         if (request instanceof ReplicaRequest.Prepare prepare) {
             return prepare(prepare);
         }
@@ -77,14 +77,14 @@ public final class Acceptor {
         throw new IllegalArgumentException("an acceptor cannot handle " + request);
     }
 
-    private AcceptorResponse prepare(ReplicaRequest.Prepare request) {
+    private DurableAnswer prepare(ReplicaRequest.Prepare request) {
         Ballot ballot = request.ballot();
         if (request.config().epoch() < newestEpoch() || request.config().epoch() != ballot.epoch()) {
             return wrongEpoch();
         }
         boolean repeated = ballot.equals(state.promised()) && request.session() == state.session();
         if (!repeated && !ballot.isAbove(state.promised())) {
-            return new AcceptorResponse.Reply(new ReplicaResponse.Refused(state.promised()));
+            return new DurableAnswer.Reply(new ReplicaResponse.Refused(state.promised()));
         }
         // A joining replica wipes its rows when its promise first enters the epoch. They may have been purged since.
         boolean clear = !repeated
@@ -95,13 +95,13 @@ public final class Acceptor {
         }
         state = new AcceptorState(ballot, request.session(), Optional.of(request.config()));
         Ballot before = previousPromise;
-        return new AcceptorResponse.Commit(Write.acceptorState(partition, state, clear), done -> {
+        return new DurableAnswer.Commit(Write.acceptorState(partition, state, clear), done -> {
             durablePromise = Ballot.max(durablePromise, ballot);
             return new ReplicaResponse.Promised(before);
         });
     }
 
-    private AcceptorResponse accept(ReplicaRequest.Accept request) {
+    private DurableAnswer accept(ReplicaRequest.Accept request) {
         Ballot ballot = request.ballot();
         int epoch = ballot.epoch();
         if (epoch > newestEpoch() || epoch > state.promised().epoch() && !mayEnterByAccept(epoch)) {
@@ -112,7 +112,7 @@ public final class Acceptor {
         }
         // A promise rules out every lower ballot. Otherwise an old leader could still get rows chosen.
         if (hasConflictingRows || ballot.isBelow(state.promised())) {
-            return new AcceptorResponse.Reply(new ReplicaResponse.Refused(state.promised()));
+            return new DurableAnswer.Reply(new ReplicaResponse.Refused(state.promised()));
         }
         Optional<AcceptorState> raised = Optional.empty();
         if (ballot.isAbove(state.promised())) {
@@ -120,7 +120,7 @@ public final class Acceptor {
             state = new AcceptorState(ballot, Write.NO_SESSION, state.config());
             raised = Optional.of(state);
         }
-        return new AcceptorResponse.Commit(
+        return new DurableAnswer.Commit(
                 Write.rows(partition, raised, request.entries()), committed -> accepted(ballot, committed));
     }
 
@@ -155,22 +155,22 @@ public final class Acceptor {
         return new ReplicaResponse.Accepted(stored);
     }
 
-    private AcceptorResponse purge(ReplicaRequest.Purge request) {
+    private DurableAnswer purge(ReplicaRequest.Purge request) {
         if (refusal(request.ballot()).isPresent()) {
-            return new AcceptorResponse.Reply(refusal(request.ballot()).get());
+            return new DurableAnswer.Reply(refusal(request.ballot()).get());
         }
-        return new AcceptorResponse.Commit(
+        return new DurableAnswer.Commit(
                 Write.removal(partition, request.key(), request.stamp()), done -> new ReplicaResponse.Purged());
     }
 
     /** Checks the promise both before and after the query, because it may change while the query runs. */
-    private <T> AcceptorResponse query(
+    private <T> DurableAnswer query(
             Ballot ballot, Function<ReplicaStorage, Future<T>> query, Function<T, ReplicaResponse> toResponse) {
         Optional<ReplicaResponse> refusal = refusal(ballot);
         if (refusal.isPresent()) {
-            return new AcceptorResponse.Reply(refusal.get());
+            return new DurableAnswer.Reply(refusal.get());
         }
-        return new AcceptorResponse.Query<>(query, found -> refusal(ballot).orElseGet(() -> toResponse.apply(found)));
+        return new DurableAnswer.Query<>(query, found -> refusal(ballot).orElseGet(() -> toResponse.apply(found)));
     }
 
     private Optional<ReplicaResponse> refusal(Ballot ballot) {
@@ -182,8 +182,8 @@ public final class Acceptor {
         return ballot.equals(durablePromise) && ballot.equals(state.promised()) && !hasConflictingRows;
     }
 
-    private AcceptorResponse wrongEpoch() {
-        return new AcceptorResponse.Reply(new ReplicaResponse.WrongEpoch(state.config()));
+    private DurableAnswer wrongEpoch() {
+        return new DurableAnswer.Reply(new ReplicaResponse.WrongEpoch(state.config()));
     }
 
     /**

@@ -25,6 +25,8 @@ public final class WriteObservers {
         void onChosen(Bytes key, Row row);
     }
 
+    WriteObservers() {}
+
     public void add(Observer observer) {
         observers = Stream.concat(observers.stream(), Stream.of(observer)).toList();
     }

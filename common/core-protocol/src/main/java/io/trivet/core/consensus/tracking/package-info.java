@@ -1,5 +1,5 @@
 /**
- * What a leader records about the rows that it sends. {@link SentRows} holds the four records.
+ * A leader keeps four records of the rows that it sends. {@link SentRows} holds them.
  *
  * <ol>
  *   <li>Before a row is sent, {@link WriteObservers} may delay it. Backups and linked sites observe writes.

@@ -48,7 +48,7 @@ class KeyCachePackingTest {
 
     private static KeyQueue learn(KeyCache cache, char key, Optional<Row> row, boolean storedLocally) {
         KeyQueue queue = get(cache, key);
-        queue.chosenRow().learn(row, storedLocally);
+        queue.chosenRow().restore(row, storedLocally);
         return queue;
     }
 

@@ -49,7 +49,7 @@ class KeyCacheTest {
     private KeyQueue learn(String key, int bytes, boolean storedLocally) {
         KeyQueue queue = cache.get(Bytes.utf8(key));
         Row row = TestRows.value(new RowStamp(BALLOT, 1), "v".repeat(bytes));
-        queue.chosenRow().learn(Optional.of(row), storedLocally);
+        queue.chosenRow().restore(Optional.of(row), storedLocally);
         return queue;
     }
 

@@ -192,13 +192,13 @@ class AcceptorEpochTest {
 
         Acceptor acceptor = new Acceptor(0, self, new AcceptorState(durable, 7, Optional.empty()));
 
-        AcceptorResponse decision = acceptor.decide(new ReplicaRequest.Prepare(0, pending, 9, change));
-        assertInstanceOf(AcceptorResponse.Commit.class, decision, "the test never executes this commit");
+        DurableAnswer decision = acceptor.decide(new ReplicaRequest.Prepare(0, pending, 9, change));
+        assertInstanceOf(DurableAnswer.Commit.class, decision, "the test never executes this commit");
 
         Write drop = acceptor.applyConfig(change.abortChange()).orElseThrow();
 
         assertEquals(pending, drop.acceptorState().orElseThrow().promised(), "the promise is kept");
-        AcceptorResponse read = acceptor.decide(new ReplicaRequest.Read(0, pending, List.of(Bytes.utf8("k"))));
-        assertEquals(new AcceptorResponse.Reply(new ReplicaResponse.Refused(pending)), read);
+        DurableAnswer read = acceptor.decide(new ReplicaRequest.Read(0, pending, List.of(Bytes.utf8("k"))));
+        assertEquals(new DurableAnswer.Reply(new ReplicaResponse.Refused(pending)), read);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the change feed of a real leader. */
+/** Tests the watch feed of a real leader. */
 class WatchFeedTest {
     private final ThreeReplicas cluster = new ThreeReplicas();
     private final WatchFeed feed = new WatchFeed(cluster.scheduler, WatchFeed.Limits.DEFAULTS);

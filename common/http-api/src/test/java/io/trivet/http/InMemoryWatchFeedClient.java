@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reports in-memory changes as the single leader of all partitions. Runs on the caller's event loop. */
-final class InMemoryChangeSource implements WatchFeedClient {
+final class InMemoryWatchFeedClient implements WatchFeedClient {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final int MAX_VALUE_BYTES = 64 << 10;
 

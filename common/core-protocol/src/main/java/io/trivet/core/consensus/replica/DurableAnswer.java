@@ -11,11 +11,11 @@ import java.util.function.Function;
  * An acceptor's response, and the storage access that must complete first. The acceptor has no other way to the
  * storage, so it cannot respond before its state is durable.
  */
-public sealed interface AcceptorResponse {
+public sealed interface DurableAnswer {
     Future<ReplicaResponse> execute(ReplicaStorage storage);
 
     /** Responds immediately. */
-    record Reply(ReplicaResponse response) implements AcceptorResponse {
+    record Reply(ReplicaResponse response) implements DurableAnswer {
         @Override
         public Future<ReplicaResponse> execute(ReplicaStorage storage) {
             return Future.succeededFuture(response);
@@ -23,7 +23,7 @@ public sealed interface AcceptorResponse {
     }
 
     /** Responds when the write is durable. */
-    record Commit(Write write, Function<CommitResult, ReplicaResponse> toResponse) implements AcceptorResponse {
+    record Commit(Write write, Function<CommitResult, ReplicaResponse> toResponse) implements DurableAnswer {
         @Override
         public Future<ReplicaResponse> execute(ReplicaStorage storage) {
             return storage.commit(write).map(toResponse);
@@ -32,7 +32,7 @@ public sealed interface AcceptorResponse {
 
     /** Responds with the result of a query. */
     record Query<T>(Function<ReplicaStorage, Future<T>> query, Function<T, ReplicaResponse> toResponse)
-            implements AcceptorResponse {
+            implements DurableAnswer {
         @Override
         public Future<ReplicaResponse> execute(ReplicaStorage storage) {
             return query.apply(storage).map(toResponse);

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** A fake lane that leads all partitions. It responds after a millisecond, or when a key changes. */
-final class FakeChangeSource implements WatchFeedClient {
+final class FakeWatchFeedClient implements WatchFeedClient {
     static final int NO_PARTITION = -1;
     static final int PARTITIONS = 20;
 
@@ -44,7 +44,7 @@ final class FakeChangeSource implements WatchFeedClient {
 
     private record PendingPoll(ChangePoll poll, Promise<ChangeBatch> response) {}
 
-    FakeChangeSource(Scheduler scheduler) {
+    FakeWatchFeedClient(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
 
