@@ -30,7 +30,7 @@ final class StatusCommands {
         /** The state of the links is stored in keys, and an outage must not hold up the other lines. */
         private static final long SITES_TIMEOUT_SECONDS = 3;
 
-        private static final String UP = "up";
+        private static final String SERVING = "serving";
         private static final String NO_DATABASE = "without a database";
 
         @Override
@@ -54,8 +54,9 @@ final class StatusCommands {
             int unavailable = progress.getInteger("unavailable");
             int underReplicated = progress.getInteger("under_replicated");
             List<JsonObject> nodes = objects(cluster, "nodes").toList();
+            boolean degraded = underReplicated > 0 || !allReplicasServe(cluster, nodes);
             AlignedTable table = new AlignedTable()
-                    .row("Data", unavailable > 0 ? "UNAVAILABLE" : underReplicated > 0 ? "DEGRADED" : "HEALTHY")
+                    .row("Data", unavailable > 0 ? "UNAVAILABLE" : degraded ? "DEGRADED" : "HEALTHY")
                     .row("Workers", countWorkers(nodes))
                     .row("Controller", cluster.getString("active_controller", "none is active"))
                     .row(
@@ -70,16 +71,24 @@ final class StatusCommands {
             if (unavailable == 0) {
                 sites().ifPresent(line -> table.row("Sites", line));
             }
-            List<JsonObject> notUp =
-                    nodes.stream().filter(node -> !state(node).equals(UP)).toList();
-            notUp.forEach(node -> table.row("Node " + node.getString("name"), describe(node, nodes)));
-            if (unavailable > 0 || underReplicated > 0 || !notUp.isEmpty()) {
+            List<JsonObject> notServing =
+                    nodes.stream().filter(node -> !state(node).equals(SERVING)).toList();
+            notServing.forEach(node -> table.row("Node " + node.getString("name"), describe(node, nodes)));
+            if (unavailable > 0 || degraded || !notServing.isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
             }
             table.print(streams);
         }
 
-        /** A worker counts as up only if it serves. The field {@code status} says only that heartbeats arrive. */
+        /** The cluster counts a replica as missing only after a delay. A starting worker shows no replicas. */
+        private static boolean allReplicasServe(JsonObject cluster, List<JsonObject> nodes) {
+            List<JsonObject> holders = nodes.stream().filter(node -> node.getInteger("replicas", 0) > 0).toList();
+            int listed = holders.stream().mapToInt(node -> node.getInteger("replicas")).sum();
+            return listed >= cluster.getInteger("partitions", 0) * cluster.getInteger("replicas", 0)
+                    && holders.stream().allMatch(node -> state(node).equals(SERVING));
+        }
+
+        /** The field {@code status} says only that heartbeats arrive. */
         private static String state(JsonObject node) {
             String database = node.getString("database", "ok");
             if (!node.getString("status").equals("UP")) {
@@ -89,7 +98,7 @@ final class StatusCommands {
             } else if (isWorker(node) && !node.containsKey("number")) {
                 return "starting";
             }
-            return database.equals("ok") ? UP : NO_DATABASE;
+            return database.equals("ok") ? SERVING : NO_DATABASE;
         }
 
         private static boolean isWorker(JsonObject node) {
@@ -98,7 +107,7 @@ final class StatusCommands {
 
         private static String countWorkers(List<JsonObject> nodes) {
             Map<String, Integer> counts = new LinkedHashMap<>();
-            List.of(UP, "suspect", "down").forEach(state -> counts.put(state, 0));
+            List.of(SERVING, "suspect", "down").forEach(state -> counts.put(state, 0));
             nodes.stream().filter(Status::isWorker).forEach(node -> counts.merge(state(node), 1, Integer::sum));
             return counts.entrySet().stream()
                     .map(count -> count.getValue() + " " + count.getKey())

@@ -2584,9 +2584,12 @@ components:
       type: object
       required: [up, suspect, down]
       properties:
-        up: { type: integer }
+        up: { type: integer, description: Workers whose heartbeats arrive }
         suspect: { type: integer }
         down: { type: integer }
+        serving:
+          type: integer
+          description: Workers that are up, have started, have not left, and can use their database
     Node:
       type: object
       required: [name, role, status, url, zone, version, map_version]

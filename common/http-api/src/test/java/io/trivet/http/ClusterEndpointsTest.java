@@ -34,6 +34,7 @@ class ClusterEndpointsTest {
         SERVER.cluster.self = FakeAdminCluster.worker(0);
         SERVER.cluster.progress = RebalanceProgress.DONE;
         SERVER.cluster.down = Set.of(3);
+        SERVER.cluster.withoutDatabase = Set.of();
         SERVER.backend.ready = true;
     }
 
@@ -46,12 +47,19 @@ class ClusterEndpointsTest {
         JsonObject cluster = json("/v1/cluster");
         assertEquals(8, cluster.getInteger("partitions"));
         assertEquals(6, cluster.getInteger("partitions_led"));
-        assertEquals(new JsonObject().put("up", 3).put("suspect", 0).put("down", 1), cluster.getJsonObject("workers"));
+        assertEquals(JsonObject.of("up", 3, "suspect", 0, "down", 1, "serving", 3), cluster.getJsonObject("workers"));
         assertEquals(5, cluster.getJsonArray("nodes").size());
         assertEquals("w1", cluster.getString("answered_by"));
         assertEquals("c1", cluster.getString("active_controller"));
         assertFalse(cluster.containsKey("unavailable_because"));
         assertFalse(cluster.containsKey("last_recovery_map_version"));
+    }
+
+    @Test
+    void aWorkerWithoutADatabaseIsUpButDoesNotServe() {
+        SERVER.cluster.withoutDatabase = Set.of(1);
+        JsonObject counts = json("/v1/cluster").getJsonObject("workers");
+        assertEquals(JsonObject.of("up", 3, "suspect", 0, "down", 1, "serving", 2), counts);
     }
 
     @Test

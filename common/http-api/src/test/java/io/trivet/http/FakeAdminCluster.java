@@ -37,6 +37,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     volatile NodeStatus self = worker(0);
     volatile RebalanceProgress progress = RebalanceProgress.DONE;
     volatile Set<Integer> down = Set.of(3);
+    volatile Set<Integer> withoutDatabase = Set.of();
     /** Adds a second worker named w4, which has number 4 and is also down. */
     volatile boolean duplicateName;
 
@@ -66,14 +67,14 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     }
 
     static NodeStatus worker(int number) {
-        return worker(number, number == 3);
+        return worker(number, number == 3, false);
     }
 
-    private static NodeStatus worker(int number, boolean isDown) {
+    private static NodeStatus worker(int number, boolean isDown, boolean lacksDatabase) {
         Node node = new Node(
                 "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", Release.OWN);
         NodeHealth health = isDown ? NodeHealth.DOWN : NodeHealth.UP;
-        Stats stats = new Stats(isDown ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
+        Stats stats = new Stats(isDown || lacksDatabase ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
         return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, stats);
     }
 
@@ -101,7 +102,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     public List<NodeStatus> nodes() {
         return Stream.concat(
                         duplicateName ? Stream.of(controller(), duplicateName()) : Stream.of(controller()),
-                        IntStream.range(0, 4).mapToObj(number -> worker(number, down.contains(number))))
+                        IntStream.range(0, 4).mapToObj(number -> worker(number, down.contains(number), withoutDatabase.contains(number))))
                 .toList();
     }
 

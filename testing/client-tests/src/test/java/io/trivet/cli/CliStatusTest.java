@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code status} and {@code report} with scripted responses. */
 @Timeout(120)
@@ -48,7 +50,7 @@ class CliStatusTest {
                  {"name": "w5", "role": "worker", "status": "UP"},
                  {"name": "w1", "role": "worker", "status": "DOWN", "number": 0, "database": "unknown"}]}""");
         String text = run("status").out();
-        assertTrue(text.contains("1 up, 0 suspect, 2 down, 1 left, 1 without a database, 1 starting\n"), text);
+        assertTrue(text.contains("1 serving, 0 suspect, 2 down, 1 left, 1 without a database, 1 starting\n"), text);
         assertTrue(text.endsWith("""
                 Node c1     has left, and waits for its restart
                 Node w2     has left, and waits for its restart
@@ -58,6 +60,24 @@ class CliStatusTest {
                 Node w1     has a new database; the old one is down
                 Next step   'trivet doctor' names the cause
                 """), text);
+    }
+
+    /** The cluster counts no replica as missing in any of these cases. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        HEALTHY  | 8 | "number": 1, "database": "ok", "replicas": 8
+        DEGRADED | 8 | "number": 1, "database": "shutting down", "replicas": 8
+        DEGRADED | 4 | "number": 1, "database": "refused", "replicas": 1
+        HEALTHY  | 4 | "number": 1, "database": "shutting down", "replicas": 0
+        DEGRADED | 8 | "version": "a worker that restarts"
+        HEALTHY  | 4 | "version": "a new worker"
+        """)
+    void theDataIsHealthyOnlyIfAllReplicasServe(String expected, int partitions, String second) {
+        answers.put("/v1/cluster", """
+                {"partitions": %d, "replicas": 2, "progress": {"unavailable": 0, "under_replicated": 0}, "nodes": [
+                 {"name": "w1", "role": "worker", "status": "UP", "number": 0, "database": "ok", "replicas": 8},
+                 {"name": "w2", "role": "worker", "status": "UP", %s}]}""".formatted(partitions, second));
+        assertEquals(expected, run("status").out().split("\\s+")[1]);
     }
 
     @Test

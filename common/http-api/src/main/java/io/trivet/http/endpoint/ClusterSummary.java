@@ -19,7 +19,7 @@ final class ClusterSummary {
                 .toList();
     }
 
-    /** Counts the workers that are up, suspect and down. */
+    /** Counts the workers that are up, suspect and down, and how many of those that are up serve. */
     static JsonObject workersByHealth(ClusterInfo cluster) {
         JsonObject counts = new JsonObject();
         for (NodeHealth health : NodeHealth.values()) {
@@ -28,7 +28,11 @@ final class ClusterSummary {
                     .count();
             counts.put(health.name().toLowerCase(Locale.ROOT), number);
         }
-        return counts;
+        long serving = workers(cluster).stream()
+                .filter(node -> node.health() == NodeHealth.UP && node.node().number().isPresent())
+                .filter(node -> node.stats().database().equals(NodeStatus.Stats.OK))
+                .count();
+        return counts.put("serving", serving);
     }
 
     static long movingCount(ClusterMap map) {
