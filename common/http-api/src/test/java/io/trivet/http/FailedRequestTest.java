@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the responses to failed requests, and the effect of retrying them. */
@@ -64,6 +65,15 @@ class FailedRequestTest {
         response.has("retry-after", "1");
         assertEquals("not-done", response.json().getString("outcome"));
         assertTrue(response.json().getString("detail").contains("Nothing was changed"));
+    }
+
+    /** Released Java clients remove this text, up to a parenthesis, if another attempt may have been applied. */
+    @ParameterizedTest
+    @EnumSource(names = {"UNREACHABLE", "DOWN", "OVERLOADED"})
+    void aRefusalKeepsTheWordingThatWriteCertaintyMatches(Behavior behavior) {
+        SERVER.workers.behavior = behavior;
+        String detail = SERVER.put("/v1/kv/a?timeout=200ms", "1").is(503).json().getString("detail");
+        assertTrue(detail.matches(".*\\. Nothing was changed[^)]*"), detail);
     }
 
     @Test
