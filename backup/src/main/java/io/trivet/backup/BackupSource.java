@@ -20,37 +20,41 @@ public final class BackupSource {
     private static final int BLOCK_BYTES = 8 << 20;
     private static final long MEGABYTE = 1_000_000;
 
+    private final BackupLocation location;
+    private final String prefix;
     private final BackupLocation file;
     private final List<Long> checksums = new ArrayList<>();
 
-    private BackupSource(BackupLocation file) {
+    private BackupSource(BackupLocation location, String prefix, BackupLocation file) {
+        this.location = location;
+        this.prefix = prefix;
         this.file = file;
     }
 
     /** For a folder, chooses its newest backup that has all keys, or that was made with this prefix. */
     public static BackupSource of(BackupLocation location, String prefix) {
         try {
-            return new BackupSource(location.newestFile(prefix));
+            return new BackupSource(location, prefix, location.newestFile(prefix));
         } catch (IOException failure) {
             throw BackupException.ofStorage("Cannot read " + location, failure);
         }
     }
 
-    /** Checks the file that {@link #of} chooses. If it is damaged, the error names the newest intact backup. */
-    public static StoredBackup verify(BackupLocation location, String prefix, ProgressListener progress) {
+    /** Reads the whole file. If it is a folder's newest backup and damaged, the error names the newest intact one. */
+    public StoredBackup verify(Consumer<BackupEntry> entries, ProgressListener progress) {
         try {
-            return of(location, prefix).read(entry -> {}, progress);
+            return read(entries, progress);
         } catch (BackupException failure) {
             boolean search = failure.kind() == BackupException.Kind.DAMAGED && location.isFolder();
-            throw search ? failure.followedBy(findIntact(location, prefix, progress)) : failure;
+            throw search ? failure.followedBy(findIntact(progress)) : failure;
         }
     }
 
-    private static String findIntact(BackupLocation folder, String prefix, ProgressListener progress) {
+    private String findIntact(ProgressListener progress) {
         try {
-            for (BackupLocation older : folder.files(prefix).stream().skip(1).toList()) {
+            for (BackupLocation older : location.files(prefix).stream().skip(1).toList()) {
                 try {
-                    BackupReader.read(new BackupSource(older).new Pass(progress), entry -> {});
+                    BackupReader.read(new BackupSource(location, prefix, older).new Pass(progress), entry -> {});
                     return older + " is the newest intact backup.";
                 } catch (DamagedBackupException damaged) {
                     progress.note("Cannot read " + older + ": " + damaged.getMessage() + ".");
@@ -69,7 +73,7 @@ public final class BackupSource {
     }
 
     /** @param progress may be null */
-    public StoredBackup read(Consumer<BackupEntry> entries, ProgressListener progress) {
+    private StoredBackup read(Consumer<BackupEntry> entries, ProgressListener progress) {
         Pass pass = new Pass(progress);
         try {
             BackupContents contents = BackupReader.read(pass, entries);

@@ -128,7 +128,7 @@ public final class RestoreJob {
 
     private StoredBackup verify(BackupSource source) {
         StoredBackup backup =
-                source.read(entry -> selectedKeys += entry.key().startsWith(options.prefix()) ? 1 : 0, progress);
+                source.verify(entry -> selectedKeys += entry.key().startsWith(options.prefix()) ? 1 : 0, progress);
         if (selectedKeys == 0 && !options.prefix().isEmpty()) {
             throw new BackupException(
                     Kind.NO_KEYS, backup.path() + " has no key that starts with '" + options.prefix() + "'.");

@@ -117,6 +117,17 @@ class ScriptedBackupIT implements ProgressListener {
         assertTrue(failure.getMessage().contains("correct the clocks"), failure::getMessage);
     }
 
+    @Test
+    void aRestoreNamesTheNewestIntactBackup() throws IOException {
+        backUpOneKey("a=1");
+        Files.move(directory.resolve("a"), directory.resolve("trivet-20270101T000000Z.backup"));
+        Files.writeString(directory.resolve("trivet-20270102T000000Z.backup"), "text");
+        BackupLocation folder = BackupLocation.parse(directory.toString(), Map.of());
+        RestoreJob job = new RestoreJob(vertx, client, new RestoreOptions("", List.of(), Existing.FAIL, false), this);
+        String message = assertThrows(BackupException.class, () -> job.run(folder)).getMessage();
+        assertTrue(message.endsWith("01T000000Z.backup is the newest intact backup. No key was changed."), message);
+    }
+
     private void backUpOneKey(String entry) {
         script.add(request -> start(request, entry).onComplete(sent -> finish(request)));
         backUp();

@@ -53,9 +53,7 @@ abstract class BackupFileCommand {
     }
 
     final StoredBackup verify(StandardStreams streams) {
-        return BackupOutput.run(
-                streams,
-                progress -> BackupSource.verify(BackupLocation.parse(source, System.getenv()), prefix, progress));
+        return BackupOutput.run(streams, progress -> open().verify(entry -> {}, progress));
     }
 
     @Command(
