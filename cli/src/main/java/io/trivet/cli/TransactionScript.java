@@ -48,7 +48,7 @@ final class TransactionScript {
             case "if-present" -> transaction.ifPresent(next(step, "KEY"));
             case "if-match" -> transaction.ifMatch(next(step, "KEY"), KeyCommands.quoted(next(step, "ETAG")));
             case "if-version" -> transaction.ifVersion(next(step, "KEY"), next(step, "VERSION", Long::valueOf));
-            case "if-held" -> next(step, "LEASE", this::ifHeld);
+            case "if-held" -> ifHeld(next(step, "LEASE"));
             case "get" -> transaction.get(next(step, "KEY"));
             case "put" -> transaction.put(next(step, "KEY"), next(step, "VALUE"), options("content-type"));
             case "delete" -> transaction.delete(next(step, "KEY"));
@@ -60,13 +60,17 @@ final class TransactionScript {
 
     private Transaction ifHeld(String lease) {
         Matcher parts = LEASE.matcher(lease);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException();
+        try {
+            if (!parts.matches()) {
+                throw new IllegalArgumentException();
+            }
+            UUID id = UUID.fromString(parts.group(2));
+            return parts.group(3) == null
+                    ? transaction.ifHeld(parts.group(1), id)
+                    : transaction.ifHeld(parts.group(1), id, Long.parseLong(parts.group(3)));
+        } catch (IllegalArgumentException invalid) {
+            throw wrong("'" + lease + "' is not a valid LEASE for 'if-held'. Use locks/NAME:ID:FENCING_NUMBER.");
         }
-        UUID id = UUID.fromString(parts.group(2));
-        return parts.group(3) == null
-                ? transaction.ifHeld(parts.group(1), id)
-                : transaction.ifHeld(parts.group(1), id, Long.parseLong(parts.group(3)));
     }
 
     /** @param own the option that this kind of write has besides {@code ttl} */

@@ -124,6 +124,9 @@ public final class TrivetCli {
 
     /** Builds only the command that runs, because picocli needs several milliseconds for each command. */
     private CommandLine parse(List<String> arguments) {
+        if (asksForHelpOnSubcommand(arguments)) {
+            return parse(List.of(arguments.get(1), arguments.get(2), "--help"));
+        }
         Supplier<Object> command = commands.get(arguments.get(0));
         CommandLine parser = command == null
                 ? allCommands()
@@ -142,6 +145,15 @@ public final class TrivetCli {
                 .setErr(streams.errorWriter())
                 .parseArgs(rest.toArray(new String[0]));
         return parser;
+    }
+
+    /** Picocli's command "help" ignores all words but the first. */
+    private boolean asksForHelpOnSubcommand(List<String> arguments) {
+        if (arguments.size() < 3 || !arguments.get(0).equals("help")) {
+            return false;
+        }
+        CommandLine parent = allCommands().getSubcommands().get(arguments.get(1));
+        return parent != null && parent.getSubcommands().containsKey(arguments.get(2));
     }
 
     private CommandLine allCommands() {

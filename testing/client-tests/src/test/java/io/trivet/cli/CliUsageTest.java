@@ -27,7 +27,7 @@ class CliUsageTest {
         txn put a 1 max 2 | Expected a condition or an operation, but found 'max'.
         txn increment a get b | 'get' is not a valid AMOUNT for 'increment'.
         txn put a 1 ttl soon | 'soon' is not a valid TIME for 'ttl'.
-        txn if-held job:1-1-1-1-1 | 'job:1-1-1-1-1' is not a valid LEASE for 'if-held'.
+        txn if-held j:1-1-1-1-1 | 'j:1-1-1-1-1' is not a valid LEASE for 'if-held'. Use locks/NAME:ID:FENCING_NUMBER.
         put a --ttl 1h3 | Invalid value for option '--ttl': '1h3' is not a duration such as 500ms, 30s, 1h30m or 7d.
         put a --ttl 36500d1ms | Invalid value for option '--ttl': '36500d1ms' is longer than 36500d.
         """)
@@ -45,11 +45,13 @@ class CliUsageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"get", "users add", "certs create", "completion"})
+    @ValueSource(strings = {"get", "users add", "backup verify", "sites leave", "certs create", "completion"})
     void everyKindOfCommandHasTheHelpOption(String command) {
         String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], command + " -h")
                 .exits(0)
                 .out();
+        assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
+        help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "help " + command).out();
         assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
     }
 
