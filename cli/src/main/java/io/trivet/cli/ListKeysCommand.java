@@ -42,7 +42,13 @@ final class ListKeysCommand extends ClientCommand {
         if (exact && (values || shared.json() || streams.outputIsTerminal())) {
             throw CliFailure.usage("--null needs a pipe or a file, and cannot be combined with --values or JSON.");
         }
-        forEachKey(client, prefix, new ListOptions().setValues(values).setOnlyConflicts(conflicts), limit, this::print);
+        ListOptions list = new ListOptions().setValues(values).setOnlyConflicts(conflicts);
+        long found = forEachKey(client, prefix, list, limit, this::print);
+        if (conflicts && found == 0) {
+            SitesCommand.tryStatus(client)
+                    .filter(status -> SitesCommand.hasState(status, "none"))
+                    .ifPresent(none -> streams.tell("This cluster is not linked to a site, so it has no conflicts."));
+        }
         return 0;
     }
 

@@ -1,6 +1,8 @@
 package io.trivet.cli;
 
 import io.trivet.api.NotDoneException;
+import io.trivet.client.TrivetClient;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
@@ -13,6 +15,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,6 +31,9 @@ import picocli.CommandLine.Parameters;
         commandListHeading = "%nCommands:%n",
         footer = {"  trivet sites", "  trivet sites -o json | jq .links", "  trivet sites apply plan.json --site eu"})
 final class SitesCommand extends ClientCommand {
+    /** The state of the links is stored in keys, and an outage must not hold up another command. */
+    private static final long TRY_TIMEOUT_SECONDS = 3;
+
     @Override
     int run() {
         JsonObject status = client.admin().sites().await();
@@ -42,6 +48,18 @@ final class SitesCommand extends ClientCommand {
         return 0;
     }
 
+    /** Asks for the role first, because a refused request would appear in the audit log. */
+    static Optional<JsonObject> tryStatus(TrivetClient client) {
+        return client.admin()
+                .whoami()
+                .compose(user -> user.getString("role").matches("viewer|operator")
+                        ? client.admin().sites().map(Optional::of)
+                        : Future.succeededFuture(Optional.<JsonObject>empty()))
+                .timeout(TRY_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .otherwise(Optional.empty())
+                .await();
+    }
+
     /** Returns one line for {@code trivet status}, or empty if the cluster is not linked. */
     static Optional<String> summary(JsonObject status) {
         if (hasState(status, "none")) {
@@ -53,7 +71,7 @@ final class SitesCommand extends ClientCommand {
                 .collect(Collectors.joining("", "plan " + stateOf(status), "")));
     }
 
-    private static boolean hasState(JsonObject status, String state) {
+    static boolean hasState(JsonObject status, String state) {
         return state.equals(status.getString("state"));
     }
 

@@ -1,13 +1,10 @@
 package io.trivet.cli;
 
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -27,9 +24,6 @@ final class StatusCommands {
             },
             footer = {"  trivet status", "  trivet status -o json | jq .progress"})
     static final class Status extends ClientCommand {
-        /** The state of the links is stored in keys, and an outage must not hold up the other lines. */
-        private static final long SITES_TIMEOUT_SECONDS = 3;
-
         private static final String SERVING = "serving";
         private static final String NO_DATABASE = "without a database";
 
@@ -69,7 +63,7 @@ final class StatusCommands {
                             progress.getValue("moving") + " running, " + progress.getValue("waiting") + " waiting")
                     .row("Cluster id", cluster.getValue("cluster_id"));
             if (unavailable == 0) {
-                sites().ifPresent(line -> table.row("Sites", line));
+                SitesCommand.tryStatus(client).flatMap(SitesCommand::summary).ifPresent(line -> table.row("Sites", line));
             }
             List<JsonObject> notServing =
                     nodes.stream().filter(node -> !state(node).equals(SERVING)).toList();
@@ -123,18 +117,6 @@ final class StatusCommands {
                 case NO_DATABASE -> "cannot use its database: " + node.getString("database");
                 default -> replaced ? "has a new database; the old one is " + state(node) : "is " + state(node);
             };
-        }
-
-        /** Asks for the role first, because a refused request would appear in the audit log. */
-        private Optional<String> sites() {
-            return client.admin()
-                    .whoami()
-                    .compose(user -> user.getString("role").matches("viewer|operator")
-                            ? client.admin().sites().map(SitesCommand::summary)
-                            : Future.succeededFuture(Optional.<String>empty()))
-                    .timeout(SITES_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .otherwise(Optional.empty())
-                    .await();
         }
     }
 

@@ -137,6 +137,16 @@ final class CliSitesTest {
     }
 
     @Test
+    void aSearchForConflictsSaysIfTheClusterIsNotLinked() {
+        answers.put("GET /v1/kv", "{\"keys\": []}");
+        answers.put("GET /v1/whoami", "{\"role\": \"viewer\"}");
+        assertEquals("", run("list --conflicts").exits(0).err());
+        answers.put(STATUS, "{\"state\": \"none\"}");
+        assertTrue(run("list --conflicts").exits(0).err().contains("is not linked"));
+        assertEquals("", run("list").exits(0).err());
+    }
+
+    @Test
     void showsAConflict() {
         answers.put("GET /v1/kv/a", "red");
         assertEquals("red", run("get a").out());
