@@ -15,6 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -143,6 +145,12 @@ final class LocalCommandLine {
             if (option.isPresent()) {
                 return word + " is only valid with '" + option.get().command().name() + "'.";
             }
+        }
+        if (wrong instanceof MissingParameterException missing && missing.getMissing().get(0).isPositional()) {
+            ArgSpec parameter = missing.getMissing().get(0);
+            boolean isStart = command.getCommand() instanceof ProcessCommands.Start;
+            return "'" + command.getCommandName() + "' needs a " + parameter.paramLabel() + ". "
+                    + parameter.description()[0] + (isStart ? " To start the whole cluster, use 'up'." : "");
         }
         return UsageMessage.explain(wrong);
     }

@@ -4,6 +4,7 @@ import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -118,9 +119,22 @@ record NodeProcess(
             int status = connection.getResponseCode();
             return status == HttpURLConnection.HTTP_OK
                     ? Status.READY
-                    : Status.notReady("HTTP " + status + ": " + readError(connection));
+                    : Status.notReady(describeFailedChecks(status, readError(connection)));
         } catch (IOException e) {
             return Status.notReady("no response from " + address() + " (" + e.getMessage() + ")");
+        }
+    }
+
+    private static String describeFailedChecks(int status, String body) {
+        try {
+            return new JsonObject(body).getJsonArray("checks", JsonArray.of()).stream()
+                    .map(JsonObject.class::cast)
+                    .filter(check -> !"UP".equals(check.getString("status")))
+                    .map(check -> check.getString("name") + ": " + check.getString("text", "failed"))
+                    .reduce((first, second) -> first + "; " + second)
+                    .orElse("HTTP " + status + ": " + body);
+        } catch (DecodeException | ClassCastException notAReport) {
+            return "HTTP " + status + ": " + body;
         }
     }
 

@@ -94,6 +94,7 @@ class LocalCliIT {
         assertResult(0, "c1   ready", cli.run("status"));
         assertEquals(
                 503, HttpAccess.PLAIN.open(cli.port + 1, "/v1/leave", 30_000).getResponseCode());
+        assertResult(1, " shutdown: this node is shutting down\n", cli.run("status"));
         assertResult(0, "Paused pg1", cli.run("pause", "w1", "pg1"));
         assertResult(0, "Ready.", cli.run("start", "w1"));
         assertResult(0, "pg1  ready", cli.run("status"));

@@ -113,7 +113,8 @@ class LocalCommandLineTest {
         assertUsageError(
                 "1 to 9 controllers", () -> overrides("--controllers", "10").applyTo(ClusterSpec.DEFAULT));
         assertUsageError("from 1024 to 44000", () -> overrides("--port", "80").applyTo(ClusterSpec.DEFAULT));
-        assertUsageError("Missing required parameter: 'NAME'", () -> parse("kill"));
+        assertUsageError("'kill' needs a NAME. A controller, worker or", () -> parse("kill"));
+        assertUsageError("pg2. To start the whole cluster, use 'up'.", () -> parse("start"));
         assertUsageError("'down' takes no names", () -> parse("down", "w2"));
     }
 

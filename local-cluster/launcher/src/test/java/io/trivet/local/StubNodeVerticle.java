@@ -22,7 +22,9 @@ public class StubNodeVerticle extends VerticleBase {
     void answer(HttpServerRequest request) {
         hasLeft |= request.path().equals("/v1/leave");
         if (hasLeft) {
-            request.response().setStatusCode(503).end(GatewayServer.HAS_LEFT);
+            request.response().setStatusCode(503).end("""
+                    {"status": "DOWN", "checks": [{"name": "cluster", "status": "UP"},
+                     {"name": "shutdown", "status": "DOWN", "text": "%s"}]}""".formatted(GatewayServer.HAS_LEFT));
             return;
         }
         request.response()
