@@ -4,6 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.link.LinkException;
 import io.trivet.core.sites.SiteCodec;
 import io.trivet.http.site.LinkEndpoints;
+import io.trivet.telemetry.NetworkErrors;
 import io.trivet.tls.TlsPolicy;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -155,7 +156,7 @@ final class SiteHttpClient {
         String reason = cause instanceof SSLException
                 ? "TLS failed. Check SITE_CA and the host name. "
                         + Objects.requireNonNullElse(cause.getCause(), cause).getMessage()
-                : String.valueOf(cause.getMessage());
+                : NetworkErrors.describe(cause);
         return shorten(reason);
     }
 

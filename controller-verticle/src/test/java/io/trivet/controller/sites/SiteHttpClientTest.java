@@ -11,6 +11,7 @@ import io.trivet.http.site.LinkEndpoints;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -60,5 +61,18 @@ final class SiteHttpClientTest {
                 vertx, request -> request.response().setStatusCode(status).end(body));
 
         assertTrue(failure.endsWith("the response is too large"), failure);
+    }
+
+    @Test
+    void describesARefusedConnectionWithoutTheSystemCall() {
+        Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
+        try {
+            Future<SiteOffer> offer = new SiteHttpClient(vertx, new SiteSettings(Optional.empty(), Optional.empty()))
+                    .call("us", List.of("http://127.0.0.1:1"), "/", Bytes.EMPTY, SiteOffer::decode);
+            String failure = assertThrows(LinkException.class, offer::await).getMessage();
+            assertTrue(failure.contains(":1 failed: Connection refused"), failure);
+        } finally {
+            vertx.close().await();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.telemetry.NetworkErrors;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
 import io.vertx.pgclient.PgConnectOptions;
@@ -99,7 +100,7 @@ public final class StoreException extends RuntimeException {
     }
 
     private static String describe(Throwable cause) {
-        return cause instanceof TimeoutException ? "timed out" : String.valueOf(cause.getMessage());
+        return cause instanceof TimeoutException ? "timed out" : NetworkErrors.describe(cause);
     }
 
     static StoreException unreachable(PgConnectOptions server, Throwable cause, Optional<String> explanation) {
