@@ -37,7 +37,8 @@ public record ServerSettings(
             "ZONE",
             SettingType.NAME,
             NodeStatus.Node.DEFAULT_ZONE,
-            "The failure domain of this node, such as a rack. The replicas of a key are spread over the zones.");
+            "The failure domain of this node, such as a rack. The replicas of a key are spread over the zones."
+                    + " `default` means that the node has no zone.");
     private static final Setting<Logging.Format> LOG_FORMAT = Setting.of(
             "LOG_FORMAT",
             SettingType.oneOf(Logging.Format.class),
