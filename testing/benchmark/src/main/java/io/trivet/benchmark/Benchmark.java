@@ -13,15 +13,12 @@ import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.EtcdSystem;
 import io.trivet.benchmark.system.MachineInfo;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.benchmark.system.RecoveryBenchmark;
-import io.trivet.benchmark.system.RecoveryResult;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
 import io.trivet.benchmark.system.TrivetSystem;
 import io.trivet.benchmark.system.WorkDirectory;
 import io.trivet.benchmark.tools.EtcdProcess;
 import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.benchmark.tools.ResultFile;
-import io.trivet.local.TlsMode;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
@@ -31,14 +28,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Starts the systems, measures them in turn and reports the results. */
 final class Benchmark {
-    /** Puts the cluster with TLS beyond the ports of the plain cluster's workers. */
-    private static final int TLS_PORT_OFFSET = 20;
-
     private final BenchmarkOptions options;
     private final BenchmarkPlan plan;
     private final Terminal terminal;
@@ -47,7 +40,6 @@ final class Benchmark {
     private final Map<Measurement, List<RoundResult>> rounds = new LinkedHashMap<>();
     private Map<String, String> machine = Map.of();
     private Map<ProcessKind, Double> idleCores = Map.of();
-    private Optional<RecoveryResult> recovery = Optional.empty();
 
     Benchmark(BenchmarkOptions options, Terminal terminal, Cancellation cancellation) {
         this.options = options;
@@ -61,7 +53,7 @@ final class Benchmark {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
             throw UserError.usage("Cannot read /proc to measure CPU time. The benchmark requires Linux.");
         }
-        if (plan.groups().isEmpty() && !options.includesStart() && !options.includesRecovery()) {
+        if (plan.groups().isEmpty() && !options.includesStart()) {
             throw UserError.usage("These options select no measurement.");
         }
 
@@ -71,9 +63,6 @@ final class Benchmark {
             }
             if (options.includesStart()) {
                 measureStart();
-            }
-            if (options.includesRecovery()) {
-                measureRecovery();
             }
         } finally {
             // Report partial results after Ctrl-C or a failure.
@@ -111,27 +100,6 @@ final class Benchmark {
         }
     }
 
-    /** Runs last and on a separate cluster, because it destroys a worker. */
-    private void measureRecovery() {
-        try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
-                BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation)) {
-            recordMachine(directory);
-            context.showProgress("Starting a cluster for the recovery benchmark");
-            try (TrivetSystem trivet = startTrivet(context)) {
-                RecoveryBenchmark benchmark = new RecoveryBenchmark(trivet, options.recoveryData());
-                recovery = Optional.of(benchmark.run(options.warmUp(), options.duration()));
-            }
-        }
-    }
-
-    private TrivetSystem startTrivet(BenchmarkContext context) {
-        return startTrivet(context, options.location().port(), options.tls());
-    }
-
-    private TrivetSystem startTrivet(BenchmarkContext context, int port, TlsMode tls) {
-        return TrivetSystem.start(context, port, options.workers(), tls);
-    }
-
     /** Starts Trivet last, so that a measurement can follow its start at once. */
     private void startSystems(RunningSystems systems, Set<Subject> subjects, BenchmarkContext context) {
         context.showProgress("Starting the systems");
@@ -139,11 +107,7 @@ final class Benchmark {
                 subjects,
                 List.of(Subject.ETCD, Subject.ETCD_GRPC),
                 () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
-        systems.startIfNeeded(
-                subjects,
-                List.of(Subject.TRIVET_TLS),
-                () -> startTrivet(context, options.location().port() + TLS_PORT_OFFSET, TlsMode.CLUSTER));
-        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> startTrivet(context));
+        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> TrivetSystem.start(context, options.location().port(), options.workers(), options.tls()));
     }
 
     /** Also fails early if a required program is missing. */
@@ -169,16 +133,14 @@ final class Benchmark {
         List<MeasurementResult> all = rounds.entrySet().stream()
                 .map(entry -> new MeasurementResult(entry.getKey(), List.copyOf(entry.getValue())))
                 .toList();
-        return new BenchmarkResults(machine, idleCores, all, recovery);
+        return new BenchmarkResults(machine, idleCores, all);
     }
 
     private void report(BenchmarkResults results) {
-        if (!results.isEmpty()) {
+        if (!results.all().isEmpty()) {
             terminal.println("\n" + new TextResults(results).text());
             ResultFile.write(options.json(), new JsonResults(results).json());
             terminal.println("Wrote " + options.json());
-        }
-        if (!results.all().isEmpty()) {
             Path chart = Path.of(options.json().toString().replaceFirst("\\.json$", "") + ".svg");
             ResultFile.write(chart, new ComparisonChart(results).svg());
             terminal.println("Wrote " + chart);

@@ -24,8 +24,7 @@ import picocli.CommandLine.ScopeType;
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """
                 %nCompares Trivet with a three-node etcd. Both keep their data on the same disk and are measured in \
-                turn. The report shows the median of the rounds. Finally, a separate cluster loses a worker, and its \
-                recovery is timed. All processes and their data are removed afterwards.
+                turn. The report shows the median of the rounds. All processes and their data are removed afterwards.
 
                 Without options, the benchmark runs all workloads, which takes about an hour.
                 """, footer = """
@@ -35,9 +34,8 @@ import picocli.CommandLine.ScopeType;
 final class BenchmarkOptions {
     private static final List<String> SHORT_GROUPS = List.of("put", "get", "mix", "hot");
     private static final List<String> GROUPS = Stream.concat(
-                    SHORT_GROUPS.stream(), Stream.of("lock", "crud", "transfer", "batch", "list", "start", "heal"))
+                    SHORT_GROUPS.stream(), Stream.of("lock", "crud", "transfer", "batch", "list", "start"))
             .toList();
-    private static final int DEFAULT_RECOVERY_KEYS = 135_000;
 
     @Option(names = "--quick", description = "10,000 keys, 100 bytes, 16 and 64 connections (about 10 minutes).")
     private boolean quick;
@@ -47,11 +45,6 @@ final class BenchmarkOptions {
             description = "The Java client beside wrk, plain HTTP from Java, and jetcd (about 10 minutes).")
     private boolean clients;
 
-    @Option(names = "--full", description = """
-            Put, get and mix with 1 to 256 connections, 10,000 and 1,000,000 keys, and values of 100 bytes and \
-            10 kB (hours).""")
-    private boolean full;
-
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = """
             Run only these workloads:
             put, get, mix: single operations on random keys;
@@ -60,8 +53,7 @@ final class BenchmarkOptions {
             crud: gets, puts and deletes of 100,000 keys of mixed sizes;
             transfer: transactions between two of 10,000 accounts, and between two of 10;
             batch, list: write or list 100,000 keys, 1,000 in each request;
-            start: puts just after a start and three minutes later;
-            heal: recovery from a lost worker.""")
+            start: puts just after a start and three minutes later.""")
     private Set<String> only = new LinkedHashSet<>();
 
     @Option(names = "--trivet-only", description = "Skip etcd, for example when profiling.")
@@ -78,7 +70,7 @@ final class BenchmarkOptions {
             names = "--keys",
             split = ",",
             paramLabel = "N",
-            description = "Key counts, such as 10000,1000000. heal uses the first (default: 135000).")
+            description = "Key counts, such as 10000,1000000.")
     private Set<Integer> keyCounts = new LinkedHashSet<>();
 
     @Option(names = "--values", split = ",", paramLabel = "N", description = "Value sizes in bytes, such as 100,10000.")
@@ -115,18 +107,13 @@ final class BenchmarkOptions {
     @Option(
             names = "--workers",
             paramLabel = "N",
-            description = "The number of workers (default: 4). 3 matches etcd, but heal needs at least 4.")
+            description = "The number of workers (default: 4). 3 matches etcd.")
     private int workers = 4;
 
     @Option(names = "--tls", paramLabel = "MODE", description = """
             off (default), cluster (TLS between Trivet's nodes) or all (also HTTPS and a token). etcd never uses \
             TLS.""")
     private TlsMode tls = TlsMode.OFF;
-
-    @Option(names = "--compare-tls", description = """
-            Also measure a second cluster with TLS between its nodes, in alternating rounds. Not for start and \
-            heal.""")
-    private boolean compareTls;
 
     @Option(
             names = {"-h", "--help"},
@@ -136,11 +123,8 @@ final class BenchmarkOptions {
     private boolean help;
 
     void validate() {
-        if (Stream.of(clients, quick, full).filter(given -> given).count() > 1) {
-            throw UserError.usage("--clients, --quick and --full cannot be combined.");
-        }
-        if (compareTls && tls != TlsMode.OFF) {
-            throw UserError.usage("--compare-tls and --tls cannot be combined.");
+        if (clients && quick) {
+            throw UserError.usage("--clients and --quick cannot be combined.");
         }
         if (!GROUPS.containsAll(only)) {
             throw UserError.usage(
@@ -153,8 +137,7 @@ final class BenchmarkOptions {
         warmUpSeconds.ifPresent(given -> checkRange("--warm-up", given, 1, 600));
         checkRange("--rounds", rounds(), 1, 100);
         location.validate();
-        // Restoring three replicas after the loss of a worker requires a fourth worker.
-        checkRange("--workers", workers, includesRecovery() ? 4 : 3, 16);
+        checkRange("--workers", workers, 3, 16);
     }
 
     private boolean isShort() {
@@ -165,7 +148,7 @@ final class BenchmarkOptions {
         if (clients) {
             return Preset.CLIENTS;
         }
-        return quick ? Preset.QUICK : full ? Preset.FULL : Preset.DEFAULT;
+        return quick ? Preset.QUICK : Preset.DEFAULT;
     }
 
     private Set<String> groups() {
@@ -173,14 +156,13 @@ final class BenchmarkOptions {
     }
 
     BenchmarkPlan plan() {
-        BenchmarkPlan plan = BenchmarkPlan.of(new BenchmarkPlan.Selection(
+        return BenchmarkPlan.of(new BenchmarkPlan.Selection(
                 preset(),
                 groups(),
                 List.copyOf(connections),
                 List.copyOf(keyCounts),
                 List.copyOf(valueSizes),
                 trivetOnly));
-        return compareTls ? plan.withTlsComparison() : plan;
     }
 
     boolean trivetOnly() {
@@ -189,16 +171,6 @@ final class BenchmarkOptions {
 
     boolean includesStart() {
         return groups().contains("start");
-    }
-
-    boolean includesRecovery() {
-        return groups().contains("heal");
-    }
-
-    /** By default, each of four workers holds about 100,000 rows. */
-    DataSet recoveryData() {
-        int keys = keyCounts.stream().findFirst().orElse(DEFAULT_RECOVERY_KEYS);
-        return new DataSet(keys, valueSizes.stream().findFirst().orElse(DataSet.DEFAULT.valueBytes()));
     }
 
     Duration duration() {

@@ -5,16 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.benchmark.plan.BenchmarkPlan;
-import io.trivet.benchmark.plan.DataSet;
-import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.tools.BenchArguments;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,17 +45,6 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void tlsComparisonAlternatesBetweenTheClusters() {
-        BenchmarkPlan plan =
-                parse("--quick --only put --trivet-only --compare-tls").plan();
-        assertEquals(
-                List.of(Subject.TRIVET, Subject.TRIVET_TLS, Subject.TRIVET, Subject.TRIVET_TLS),
-                plan.groups().get(0).measurements().stream()
-                        .map(Measurement::subject)
-                        .toList());
-    }
-
-    @Test
     void quickDefaultsToOneRound() {
         assertEquals(1, parse("--quick").rounds());
         assertEquals(2, parse("--quick --rounds 2").rounds());
@@ -81,28 +66,6 @@ class BenchmarkOptionsTest {
                 parse("--trivet-only").plan().subjects());
     }
 
-    @Test
-    void recoveryRequiresFourWorkers() {
-        assertEquals(4, parse("").workers());
-        assertEquals(3, parse("--only put,get --workers 3").workers());
-        assertThrows(UserError.class, () -> parse("--workers 3"));
-        assertThrows(UserError.class, () -> parse("--only put --workers 2"));
-    }
-
-    @Test
-    void quickSkipsRecoveryUnlessSelected() {
-        assertTrue(parse("").includesRecovery());
-        assertTrue(parse("--full --trivet-only").includesRecovery());
-        assertFalse(parse("--quick").includesRecovery());
-        assertFalse(parse("--only put").includesRecovery());
-        assertTrue(parse("--quick --only heal").includesRecovery());
-        assertTrue(parse("--only heal").plan().groups().isEmpty());
-        assertEquals(new DataSet(135_000, 100), parse("--only heal").recoveryData());
-        assertEquals(
-                new DataSet(9_000, 50),
-                parse("--only heal --keys 9000 --values 50").recoveryData());
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -117,8 +80,8 @@ class BenchmarkOptionsTest {
                 "--seconds",
                 "--rounds 0",
                 "--port 80",
-                "--compare-tls --tls all",
-                "--quick --full"
+                "--workers 2",
+                "--quick --clients"
             })
     void rejectsInvalidOptions(String text) {
         assertEquals(

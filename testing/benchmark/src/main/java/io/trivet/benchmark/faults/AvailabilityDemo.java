@@ -1,7 +1,6 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
-import io.trivet.benchmark.tools.ResultFile;
 import io.trivet.local.LocalCluster;
 import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
@@ -115,7 +114,6 @@ public final class AvailabilityDemo {
         int unreadableKeys = await("Reading the final values", load.checkFinalValues());
         AvailabilityResult result = AvailabilityResult.of(rounds, load, unreadableKeys);
         report.printResult(result);
-        options.json().ifPresent(file -> ResultFile.write(file, JsonReport.of(target, options, result)));
         return result.passed() ? 0 : result.isInconclusive() ? EXIT_INCONCLUSIVE : UserError.EXIT_FAILED;
     }
 
@@ -127,9 +125,6 @@ public final class AvailabilityDemo {
     }
 
     private List<String> faultCycle(FaultTarget target) {
-        if (options.breakCommand().isPresent()) {
-            return List.of(options.breakCommand().get());
-        }
         if (!options.faults().isEmpty()) {
             return options.faults();
         }

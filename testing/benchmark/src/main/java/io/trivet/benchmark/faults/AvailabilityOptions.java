@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -48,18 +47,6 @@ public final class AvailabilityOptions {
             paramLabel = "N",
             description = "Run N rounds. By default they cycle through faults of workers, controllers and databases.")
     private Optional<Integer> faultCount = Optional.empty();
-
-    @Option(
-            names = "--break",
-            paramLabel = "CMD",
-            description = "Inject the fault with a shell command instead, such as \"docker compose pause w2\".")
-    private Optional<String> breakCommand = Optional.empty();
-
-    @Option(names = "--repair", paramLabel = "CMD", description = "The shell command that undoes --break.")
-    private Optional<String> repairCommand = Optional.empty();
-
-    @Option(names = "--offline", paramLabel = "PORTS", description = "The ports of the nodes that --break takes down.")
-    private Optional<String> offlinePorts = Optional.empty();
 
     @Option(
             names = "--seconds",
@@ -103,24 +90,15 @@ public final class AvailabilityOptions {
     @Option(names = "--timeout", paramLabel = "MS", description = "The timeout of each request (default: 1000).")
     private int timeoutMillis = 1_000;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write the result as JSON.")
-    private Optional<Path> json = Optional.empty();
-
     /** The duration of each phase of a round. The last phase starts when the repair has finished. */
     record Phases(Duration before, Duration during, Duration after) {}
 
     public void validate() {
-        if (breakCommand.isPresent() != repairCommand.isPresent()) {
-            throw UserError.usage("--break and --repair must be used together.");
-        }
-        if (etcd && (ports.isPresent() || data.isPresent() || breakCommand.isPresent())) {
-            throw UserError.usage("--etcd starts its own cluster. Remove --ports, --data, --break and --repair.");
+        if (etcd && (ports.isPresent() || data.isPresent())) {
+            throw UserError.usage("--etcd starts its own cluster. Remove --ports and --data.");
         }
         if (etcd && transfers) {
             throw UserError.usage("--etcd and --transfers cannot be combined.");
-        }
-        if (breakCommand.isPresent() && !faults.isEmpty()) {
-            throw UserError.usage("Use either --fault or --break, not both.");
         }
         if (ports().isEmpty() || ports().size() > MAX_PORTS) {
             throw UserError.usage("--ports needs 1 to " + MAX_PORTS + " ports, such as 8000-8004 or 8000,8001.");
@@ -135,43 +113,28 @@ public final class AvailabilityOptions {
         checkRange("--keys", keys, 1, 1_000);
         checkRange("--pause", pauseMillis, 1, 10_000);
         checkRange("--timeout", timeoutMillis, 100, 30_000);
-        // Reject malformed ports before anything starts.
-        offlinePorts();
     }
 
     List<Integer> ports() {
-        return ports("--ports", ports.orElse("8000-8004"));
-    }
-
-    /** Returns the ports of the nodes that the {@code --break} command takes offline. */
-    Set<Integer> offlinePorts() {
-        return Set.copyOf(offlinePorts.map(text -> ports("--offline", text)).orElse(List.of()));
-    }
-
-    private static List<Integer> ports(String option, String text) {
-        return Stream.of(text.split(","))
+        return Stream.of(ports.orElse("8000-8004").split(","))
                 .map(part -> part.strip().split("-", 2))
-                .flatMap(ends -> IntStream.rangeClosed(port(option, ends[0]), port(option, ends[ends.length - 1]))
+                .flatMap(ends -> IntStream.rangeClosed(port(ends[0]), port(ends[ends.length - 1]))
                         .boxed())
                 .distinct()
                 .toList();
     }
 
-    private static int port(String option, String text) {
+    private static int port(String text) {
         if (!text.matches("\\d{1,5}")) {
-            throw UserError.usage(option + " needs a number, not '" + text + "'.");
+            throw UserError.usage("--ports needs a number, not '" + text + "'.");
         }
         int port = Integer.parseInt(text);
-        checkRange(option, port, 1, 65_535);
+        checkRange("--ports", port, 1, 65_535);
         return port;
     }
 
     Path dataDirectory() {
         return data.orElseGet(ClusterDirectory::defaultPath);
-    }
-
-    String repairCommand() {
-        return repairCommand.orElseThrow();
     }
 
     Duration pause() {
@@ -195,10 +158,6 @@ public final class AvailabilityOptions {
         return faultCount;
     }
 
-    Optional<String> breakCommand() {
-        return breakCommand;
-    }
-
     Optional<Path> authorities() {
         return authorities;
     }
@@ -217,9 +176,5 @@ public final class AvailabilityOptions {
 
     int keys() {
         return keys;
-    }
-
-    Optional<Path> json() {
-        return json;
     }
 }

@@ -7,32 +7,20 @@ import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.local.LocalCli;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Creates faults for a Trivet cluster, from {@code deploy/local} commands or from the user's shell commands. */
+/** Creates faults for a Trivet cluster, from {@code deploy/local} commands. */
 record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
     private static final Map<String, String> REPAIR_COMMANDS = Map.of("pause", "unpause", "kill", "start");
     private static final Map<String, String> ROLES = Map.of("w", "worker", "c", "controller", "pg", "PostgreSQL");
     private static final Duration SHELL_TIMEOUT = Duration.ofMinutes(2);
 
     Fault fault(String text) {
-        return options.breakCommand().map(this::shellFault).orElseGet(() -> localFault(text));
-    }
-
-    private Fault shellFault(String command) {
-        Set<EntryPoint> offline = select(entryPoint -> options.offlinePorts().contains(entryPoint.port()));
-        return new Fault(command, command, offline, () -> runShell(command), () -> runShell(options.repairCommand()));
-    }
-
-    private Fault localFault(String text) {
         List<String> words = List.of(text.strip().split("\\s+"));
         List<String> names = words.subList(1, words.size());
         if (!REPAIR_COMMANDS.containsKey(words.get(0)) || names.isEmpty()) {
@@ -42,12 +30,8 @@ record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
         List<String> repair = new ArrayList<>(List.of(REPAIR_COMMANDS.get(words.get(0))));
         repair.addAll(names);
         Runnable repairAction = words.get(0).equals("kill") ? () -> runScript(repair) : () -> runLocal(repair);
-        Set<EntryPoint> offline = select(entryPoint -> names.contains(entryPoint.name()));
+        Set<EntryPoint> offline = entryPoints.stream().filter(entryPoint -> names.contains(entryPoint.name())).collect(Collectors.toUnmodifiableSet());
         return new Fault(text, kind(words), offline, () -> runLocal(words), repairAction);
-    }
-
-    private Set<EntryPoint> select(Predicate<EntryPoint> filter) {
-        return entryPoints.stream().filter(filter).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Turns {@code kill w2 pg2} into {@code kill worker and PostgreSQL}. */
@@ -79,26 +63,5 @@ record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
         List<String> arguments = new ArrayList<>(words);
         arguments.addAll(List.of("--data", options.dataDirectory().toString()));
         return arguments;
-    }
-
-    private static void runShell(String command) {
-        try {
-            Process process = new ProcessBuilder("sh", "-c", command)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!process.waitFor(SHELL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                process.destroy();
-                throw UserError.usage("'" + command + "' did not finish within " + SHELL_TIMEOUT.toSeconds() + " s.");
-            }
-            if (process.exitValue() != 0) {
-                throw UserError.usage("'" + command + "' failed with exit code " + process.exitValue() + ".");
-            }
-        } catch (IOException e) {
-            throw UserError.usage("Cannot run '" + command + "' (" + e.getMessage() + ").");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw UserError.usage("Interrupted while running '" + command + "'.");
-        }
     }
 }

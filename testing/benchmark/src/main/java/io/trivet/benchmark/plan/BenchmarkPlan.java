@@ -28,14 +28,6 @@ public record BenchmarkPlan(List<Group> groups) {
                             LinkedHashMap::new))
                     .values();
         }
-
-        private Group withTlsComparison() {
-            Stream<Measurement> all = measurements.stream()
-                    .flatMap(each -> each.subject() == Subject.TRIVET
-                            ? Stream.of(each, each.withSubject(Subject.TRIVET_TLS))
-                            : Stream.of(each));
-            return new Group(data, all.toList());
-        }
     }
 
     /**
@@ -116,11 +108,6 @@ public record BenchmarkPlan(List<Group> groups) {
                 new Measurement(Workload.HOT, data, HOT_CLIENTS, Subject.ETCD));
     }
 
-    /** Returns a plan that repeats each measurement of Trivet at once on the cluster with TLS. */
-    public BenchmarkPlan withTlsComparison() {
-        return new BenchmarkPlan(groups.stream().map(Group::withTlsComparison).toList());
-    }
-
     public Set<Subject> subjects() {
         return Set.copyOf(groups.stream()
                 .flatMap(group -> group.measurements.stream().map(Measurement::subject))
@@ -148,11 +135,7 @@ public record BenchmarkPlan(List<Group> groups) {
                         DataSet.MANY_KEYS,
                         List.of(Workload.PUT, Workload.GET),
                         List.of(64, 256),
-                        List.of(Subject.TRIVET)))),
-        /** Omits a million values of 10 kB, which would take 30 GB in each store. */
-        FULL(Stream.of(DataSet.DEFAULT, DataSet.LARGE_VALUES, DataSet.MANY_KEYS)
-                .map(data -> Sweep.of(data, Sweep.CONNECTIONS))
-                .toList());
+                        List.of(Subject.TRIVET))));
 
         private final List<Sweep> sweeps;
 
@@ -169,8 +152,6 @@ public record BenchmarkPlan(List<Group> groups) {
     private record Sweep(DataSet data, List<Workload> workloads, List<Integer> connections, List<Subject> subjects) {
         static final List<Workload> WORKLOADS = List.of(Workload.PUT, Workload.GET, Workload.MIX);
         static final List<Subject> STORES = List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC);
-
-        static final List<Integer> CONNECTIONS = List.of(1, 16, 64, 256);
 
         static Sweep of(DataSet data, List<Integer> connections) {
             return new Sweep(data, WORKLOADS, connections, STORES);

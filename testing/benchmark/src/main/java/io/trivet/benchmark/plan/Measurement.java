@@ -21,8 +21,6 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
     /** A measured system and the API used to reach it. The constant names appear in the JSON results. */
     public enum Subject {
         TRIVET("Trivet", true),
-        /** A second cluster, with TLS between its nodes. */
-        TRIVET_TLS("Trivet, TLS", true),
         TRIVET_HTTP("Java, HTTP", true),
         TRIVET_CLIENT("Java client", true),
         ETCD("etcd, JSON", false),
@@ -59,8 +57,8 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         LIST("list", "keys listed in pages of 1,000"),
         COLD_PUT("start", "put in the first 20 s"),
         WARM_PUT("start", "put after three minutes"),
-        /** The load of the recovery benchmark. */
-        HALVES("heal", "50 % get, 50 % put"),
+        /** The load during a refill. */
+        HALVES("scale", "50 % get, 50 % put"),
         HOT("hot", "increment of one key"),
         LOCK("lock", "handovers of one lock"),
         TRANSFER("transfer", "transfer between two accounts");

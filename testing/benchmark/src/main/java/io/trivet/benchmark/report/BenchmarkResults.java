@@ -4,7 +4,6 @@ import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.benchmark.system.RecoveryResult;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,7 @@ import java.util.stream.DoubleStream;
 public record BenchmarkResults(
         Map<String, String> machine,
         Map<ProcessKind, Double> idleCores,
-        List<MeasurementResult> all,
-        Optional<RecoveryResult> recovery) {
+        List<MeasurementResult> all) {
     /** Returns the result's rate divided by the other subject's rate for the same workload. */
     Optional<Double> ratio(MeasurementResult result, Subject to) {
         return all.stream()
@@ -31,13 +29,8 @@ public record BenchmarkResults(
                 .map(other -> result.rate() / other.rate());
     }
 
-    public boolean isEmpty() {
-        return all.isEmpty() && recovery.isEmpty();
-    }
-
     public long errors() {
-        return all.stream().mapToLong(MeasurementResult::errors).sum()
-                + recovery.map(RecoveryResult::errors).orElse(0L);
+        return all.stream().mapToLong(MeasurementResult::errors).sum();
     }
 
     public static double median(double... figures) {

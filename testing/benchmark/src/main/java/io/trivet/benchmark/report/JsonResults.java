@@ -5,9 +5,6 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.benchmark.system.RecoveryResult;
-import io.trivet.benchmark.system.RecoveryResult.Interval;
-import io.trivet.benchmark.system.RecoveryResult.LostWorker;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -20,40 +17,10 @@ public record JsonResults(BenchmarkResults results) {
         results.machine().forEach(machine::put);
         JsonArray measurements = new JsonArray();
         results.all().forEach(result -> measurements.add(json(result)));
-        JsonObject all = new JsonObject()
+        return new JsonObject()
                 .put("machine", machine)
                 .put("idle", json(results.idleCores()))
                 .put("cells", measurements);
-        results.recovery().ifPresent(recovery -> all.put("heal", json(recovery)));
-        return all;
-    }
-
-    private static JsonObject json(RecoveryResult recovery) {
-        LostWorker lostWorker = recovery.lostWorker();
-        JsonArray timeline = new JsonArray();
-        recovery.timeline()
-                .forEach(second ->
-                        timeline.add(json(second.interval()).put("under_replicated", second.underReplicated())));
-        return new JsonObject()
-                .put("lost", lostWorker.name())
-                .put("workers", lostWorker.clusterSize())
-                .put("keys", lostWorker.data().keys())
-                .put("bytes", lostWorker.data().valueBytes())
-                .put("held", lostWorker.rows())
-                .put("copied", lostWorker.copiedRows())
-                .put("maximum", recovery.maxRate())
-                .put("pace", recovery.targetRate())
-                .put("until_down", recovery.untilDown().sample().seconds())
-                .put("seconds", recovery.seconds())
-                .put("rows_per_second", recovery.rowsPerSecond())
-                .put("load_before", json(recovery.before()))
-                .put("load_until_down", json(recovery.untilDown()))
-                .put("load_healing", json(recovery.recovering()))
-                .put("course", timeline);
-    }
-
-    private static JsonObject json(Interval interval) {
-        return json(interval.sample()).put("lost_client_seconds", interval.lostClientSeconds());
     }
 
     private static JsonObject json(MeasurementResult result) {
@@ -75,14 +42,7 @@ public record JsonResults(BenchmarkResults results) {
     }
 
     private static JsonObject json(RoundResult round) {
-        return json(round.sample())
-                .put("written", round.walBytes())
-                .put("heap", round.heapMegabytes())
-                .put("cpu", json(round.cpuSeconds()))
-                .put("memory", json(round.memoryMegabytes()));
-    }
-
-    private static JsonObject json(LoadSample sample) {
+        LoadSample sample = round.sample();
         return new JsonObject()
                 .put("operations", sample.operations())
                 .put("errors", sample.errors())
@@ -90,7 +50,11 @@ public record JsonResults(BenchmarkResults results) {
                 .put("seconds", sample.seconds())
                 .put("p50", sample.latencies().percentileMillis(50))
                 .put("p99", sample.latencies().percentileMillis(99))
-                .put("p999", sample.latencies().percentileMillis(99.9));
+                .put("p999", sample.latencies().percentileMillis(99.9))
+                .put("written", round.walBytes())
+                .put("heap", round.heapMegabytes())
+                .put("cpu", json(round.cpuSeconds()))
+                .put("memory", json(round.memoryMegabytes()));
     }
 
     private static JsonObject json(Map<ProcessKind, Double> byKind) {

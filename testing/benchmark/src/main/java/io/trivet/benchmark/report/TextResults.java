@@ -2,8 +2,6 @@ package io.trivet.benchmark.report;
 
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
-import io.trivet.benchmark.report.ReportRows.MeasurementRow;
-import io.trivet.benchmark.report.ReportRows.RecoveryRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,7 +13,7 @@ public record TextResults(BenchmarkResults results) {
     private static final String FACT = "%-14s %s%n";
 
     public String text() {
-        return Stream.of(machine(), figures(), resources(), recovery())
+        return Stream.of(machine(), figures(), resources())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
     }
@@ -68,20 +66,5 @@ public record TextResults(BenchmarkResults results) {
             text.append(line.apply(result)).append('\n');
         }
         return text.toString();
-    }
-
-    private String recovery() {
-        return results.recovery()
-                .map(RecoveryRows::new)
-                .map(TextResults::recovery)
-                .orElse("");
-    }
-
-    private static String recovery(RecoveryRows rows) {
-        Stream<String> facts = rows.summary().stream().map(fact -> "  " + fact);
-        Stream<String> figures = rows.phases().map(row -> line(row.get(0), row.subList(1, row.size())));
-        return Stream.of(Stream.of(rows.title()), facts, figures)
-                .flatMap(part -> part)
-                .collect(Collectors.joining("\n", "", "\n"));
     }
 }

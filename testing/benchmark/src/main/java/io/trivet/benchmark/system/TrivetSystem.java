@@ -47,7 +47,6 @@ import java.util.stream.Stream;
 public final class TrivetSystem implements SystemUnderTest, BulkStore {
     private static final int MAX_BATCH_SIZE = 500;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Pattern HEAP_USED = Pattern.compile("(?m)^jvm_memory_used_bytes\\{area=\"heap\".*} (\\S+)$");
 
     private final BenchmarkContext context;
@@ -113,10 +112,6 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                 .filter(number -> number != worker)
                 .mapToObj(number -> port + number)
                 .toList();
-    }
-
-    BenchmarkContext context() {
-        return context;
     }
 
     public int workers() {
@@ -279,13 +274,6 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                 .mapToDouble(response -> parseHeapMegabytes(response.text()))
                 .max()
                 .orElse(0);
-    }
-
-    /** Kills a worker and its PostgreSQL, as {@code deploy/local kill} does. */
-    public void kill(int worker) {
-        String name = "w" + worker;
-        new ProcessControl(pid(name), dataDirectory.resolve(name) + "/").kill(KILL_TIMEOUT);
-        server(worker).kill();
     }
 
     @Override

@@ -47,21 +47,16 @@ class AvailabilityOptionsTest {
         assertEquals(
                 new AvailabilityOptions.Phases(Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(5)),
                 options.phases());
-        assertEquals(
-                Set.of(8002),
-                parse("--break", "a", "--repair", "b", "--offline", "8002").offlinePorts());
     }
 
     @Test
     void rejectsInvalidOptions() {
         assertUsageError("Unknown option: '--what'", "--what");
         assertUsageError("Missing required parameter", "--ports");
-        assertUsageError("must be used together", "--break", "false");
         assertUsageError("starts its own cluster", "--etcd", "--data", "x");
         assertUsageError("cannot be combined", "--etcd", "--transfers");
         assertUsageError("three numbers", "--seconds", "3,4");
         assertUsageError("from 1 to 26", "--clients", "0");
-        assertUsageError("not both", "--fault", "pause w2", "--break", "a", "--repair", "b");
         assertUsageError("needs a number", "--ports", "a-b");
         assertUsageError("1 to 100 ports", "--ports", "9000-8000");
     }

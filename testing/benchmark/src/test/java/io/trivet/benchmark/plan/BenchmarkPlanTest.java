@@ -44,14 +44,11 @@ class BenchmarkPlanTest {
     }
 
     @Test
-    void onlyFullPresetGivesEtcdAMillionKeys() {
+    void byDefaultOnlyTrivetGetsAMillionKeys() {
         BenchmarkPlan.Group many =
                 BenchmarkPlan.of(selection(Preset.DEFAULT)).groups().get(2);
         assertEquals(DataSet.MANY_KEYS, many.data());
         assertTrue(many.measurements().stream().allMatch(measurement -> measurement.subject() == Subject.TRIVET));
-        BenchmarkPlan.Group full =
-                BenchmarkPlan.of(selection(Preset.FULL)).groups().get(2);
-        assertEquals(3 * 4 * 3, full.measurements().size());
     }
 
     @Test

@@ -11,13 +11,9 @@ import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
-import io.trivet.benchmark.system.RecoveryResult;
-import io.trivet.benchmark.system.RecoveryResult.Interval;
-import io.trivet.benchmark.system.RecoveryResult.LostWorker;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +31,7 @@ class BenchmarkResultsTest {
     }
 
     private static BenchmarkResults results(MeasurementResult... all) {
-        return new BenchmarkResults(Map.of(), Map.of(), List.of(all), Optional.empty());
+        return new BenchmarkResults(Map.of(), Map.of(), List.of(all));
     }
 
     private static void assertReports(String expected, BenchmarkResults results) {
@@ -58,18 +54,6 @@ class BenchmarkResultsTest {
                 results(hot(Subject.TRIVET, sample(10, 1), sample(10, 1, "1 increments LOST"), sample(10, 1)));
         assertReports("1 ERRORS and 30 successful operations: 1 increments LOST", results);
         assertEquals(1, results.errors());
-    }
-
-    @Test
-    void reportsTheRecovery() {
-        Interval eightSeconds = new Interval(sample(1, 8), 0);
-        Interval other = new Interval(sample(1, 5), 0);
-        LostWorker lost = new LostWorker(new DataSet(135_000, 100), "w2", 4, 101_000, 101_000);
-        RecoveryResult recovery = new RecoveryResult(lost, 4_000, 2_000, other, other, eightSeconds, List.of());
-        BenchmarkResults results = new BenchmarkResults(Map.of(), Map.of(), List.of(), Optional.of(recovery));
-        assertReports("fully replicated 8.0 s later: 101,000 rows, 12,625 per s", results);
-        assertEquals(
-                12_625, new JsonResults(results).json().getJsonObject("heal").getDouble("rows_per_second"));
     }
 
     @Test

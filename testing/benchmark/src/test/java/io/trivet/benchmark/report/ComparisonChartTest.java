@@ -13,7 +13,6 @@ import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
@@ -52,7 +51,7 @@ class ComparisonChartTest {
     }
 
     private static String chart(MeasurementResult... results) {
-        return new ComparisonChart(new BenchmarkResults(Map.of(), Map.of(), List.of(results), Optional.empty())).svg();
+        return new ComparisonChart(new BenchmarkResults(Map.of(), Map.of(), List.of(results))).svg();
     }
 
     /** Drops the namespace, which every step of the path would otherwise have to name. */
