@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.NotDoneException;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -21,10 +22,9 @@ abstract class MovingCommand extends ClientCommand {
     abstract Future<JsonObject> send();
 
     /** Returns how many partitions are not yet where this command wants them. */
-    int remaining(JsonObject cluster) {
-        JsonObject progress = cluster.getJsonObject("progress");
-        return Math.max(
-                progress.getInteger("moving") + progress.getInteger("waiting"), progress.getInteger("unavailable"));
+    int remaining(ClusterStatus cluster) {
+        ClusterStatus.Partitions partitions = cluster.partitions();
+        return Math.max(partitions.moving() + partitions.waiting(), partitions.unavailable());
     }
 
     @Override
@@ -42,16 +42,15 @@ abstract class MovingCommand extends ClientCommand {
         long deadline = System.nanoTime() + wait.toNanos();
         try (MoveProgressBar bar = new MoveProgressBar("Moved", streams.errorWriter(), streams.errorIsTerminal())) {
             do {
-                Optional<JsonObject> cluster =
-                        fetchCluster(bar).filter(json -> json.getLong("map_version") >= mapVersion);
-                if (cluster.isPresent()) {
-                    int remaining = remaining(cluster.get());
+                Optional<JsonObject> json = fetchCluster(bar);
+                ClusterStatus cluster = json.map(JsonObject::getMap).map(ClusterStatus::of).orElse(null);
+                if (cluster != null && cluster.mapVersion() >= mapVersion) {
+                    int remaining = remaining(cluster);
                     if (remaining == 0) {
                         bar.finish();
-                        return cluster.get();
+                        return json.get();
                     }
-                    bar.update(
-                            remaining, cluster.get().getJsonObject("progress").getInteger("seconds_left"));
+                    bar.update(remaining, cluster.partitions().secondsLeft().orElse(null));
                 }
                 vertx.timer(POLL_MILLIS).await();
             } while (deadline - System.nanoTime() > 0);

@@ -1,7 +1,6 @@
 package io.trivet.cli;
 
-import static io.trivet.cli.StatusCommands.objects;
-
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
@@ -31,8 +30,8 @@ final class ReportCommand extends ClientCommand {
         JsonObject cluster = resultOf("cluster", client.admin().cluster());
         Map<String, Future<JsonObject>> answers = new LinkedHashMap<>();
         if (cluster != null && !options.isLoadBalancer()) {
-            objects(cluster, "nodes")
-                    .map(node -> node.getString("url"))
+            ClusterStatus.of(cluster.getMap()).nodes().stream()
+                    .map(ClusterStatus.Node::url)
                     .filter(url -> !url.isEmpty())
                     .forEach(url -> answers.computeIfAbsent(url, this::ask));
         }

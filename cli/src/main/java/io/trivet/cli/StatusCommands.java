@@ -1,5 +1,8 @@
 package io.trivet.cli;
 
+import io.trivet.api.ClusterStatus;
+import io.trivet.api.ClusterStatus.Node;
+import io.trivet.api.ClusterStatus.Partitions;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,45 +32,39 @@ final class StatusCommands {
 
         @Override
         int run() {
-            JsonObject cluster = client.admin().cluster().await();
-            JsonObject progress = cluster.getJsonObject("progress");
+            JsonObject json = client.admin().cluster().await();
+            ClusterStatus cluster = ClusterStatus.of(json.getMap());
             if (shared.json()) {
-                streams.printJson(cluster);
+                streams.printJson(json);
             } else {
-                print(cluster, progress);
+                print(cluster, cluster.partitions());
             }
-            if (progress.getInteger("unavailable") > 0) {
+            if (cluster.partitions().unavailable() > 0) {
                 throw new CliFailure(
-                        CliFailure.NOT_READY,
-                        cluster.getString("unavailable_because", "Some partitions are unavailable."));
+                        CliFailure.NOT_READY, cluster.partitions().outage().orElse("Some partitions are unavailable."));
             }
             return 0;
         }
 
-        private void print(JsonObject cluster, JsonObject progress) {
-            int unavailable = progress.getInteger("unavailable");
-            int underReplicated = progress.getInteger("under_replicated");
-            List<JsonObject> nodes = objects(cluster, "nodes").toList();
-            boolean degraded = underReplicated > 0 || !allReplicasServe(cluster, nodes);
+        private void print(ClusterStatus cluster, Partitions partitions) {
+            int unavailable = partitions.unavailable();
+            boolean degraded = partitions.underReplicated() > 0 || !allReplicasServe(cluster);
             AlignedTable table = new AlignedTable()
                     .row("Data", unavailable > 0 ? "UNAVAILABLE" : degraded ? "DEGRADED" : "HEALTHY")
-                    .row("Workers", countWorkers(nodes))
-                    .row("Controller", cluster.getString("active_controller", "none is active"))
+                    .row("Workers", countWorkers(cluster))
+                    .row("Controller", cluster.activeController().orElse("none is active"))
                     .row(
                             "Partitions",
                             "%s, of which %s under-replicated, %s unavailable"
-                                    .formatted(cluster.getValue("partitions"), underReplicated, unavailable))
-                    .row("Replicas", cluster.getValue("replicas") + " of each partition")
-                    .row(
-                            "Moves",
-                            progress.getValue("moving") + " running, " + progress.getValue("waiting") + " waiting")
-                    .row("Cluster id", cluster.getValue("cluster_id"));
+                                    .formatted(partitions.count(), partitions.underReplicated(), unavailable))
+                    .row("Replicas", cluster.replicas() + " of each partition")
+                    .row("Moves", partitions.moving() + " running, " + partitions.waiting() + " waiting")
+                    .row("Cluster id", cluster.id());
             if (unavailable == 0) {
                 SitesCommand.tryStatus(client).flatMap(SitesCommand::summary).ifPresent(line -> table.row("Sites", line));
             }
-            List<JsonObject> notServing =
-                    nodes.stream().filter(node -> !state(node).equals(SERVING)).toList();
-            notServing.forEach(node -> table.row("Node " + node.getString("name"), describe(node, nodes)));
+            List<Node> notServing = cluster.nodes().stream().filter(node -> !node.isServing()).toList();
+            notServing.forEach(node -> table.row("Node " + node.name(), describe(node, cluster)));
             if (unavailable > 0 || degraded || !notServing.isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
             }
@@ -75,46 +72,37 @@ final class StatusCommands {
         }
 
         /** The cluster counts a replica as missing only after a delay. A starting worker shows no replicas. */
-        private static boolean allReplicasServe(JsonObject cluster, List<JsonObject> nodes) {
-            List<JsonObject> holders = nodes.stream().filter(node -> node.getInteger("replicas", 0) > 0).toList();
-            int listed = holders.stream().mapToInt(node -> node.getInteger("replicas")).sum();
-            return listed >= cluster.getInteger("partitions", 0) * cluster.getInteger("replicas", 0)
-                    && holders.stream().allMatch(node -> state(node).equals(SERVING));
+        private static boolean allReplicasServe(ClusterStatus cluster) {
+            int listed = cluster.nodes().stream().mapToInt(node -> node.storage().replicas()).sum();
+            return listed >= cluster.partitions().count() * cluster.replicas()
+                    && cluster.nodes().stream().allMatch(node -> node.isServing() || node.storage().replicas() == 0);
         }
 
-        /** The field {@code status} says only that heartbeats arrive. */
-        private static String state(JsonObject node) {
-            String database = node.getString("database", "ok");
-            if (!node.getString("status").equals("UP")) {
-                return node.getString("status").toLowerCase(Locale.ROOT);
-            } else if (node.getBoolean("leaving", database.equals("shutting down"))) {
+        private static String state(Node node) {
+            if (node.isServing()) {
+                return SERVING;
+            } else if (!node.status().equals("UP")) {
+                return node.status().toLowerCase(Locale.ROOT);
+            } else if (node.hasLeft()) {
                 return "left";
-            } else if (isWorker(node) && !node.containsKey("number")) {
-                return "starting";
             }
-            return database.equals("ok") ? SERVING : NO_DATABASE;
+            return node.storage().number() < 0 ? "starting" : NO_DATABASE;
         }
 
-        private static boolean isWorker(JsonObject node) {
-            return node.getString("role").equals("worker");
-        }
-
-        private static String countWorkers(List<JsonObject> nodes) {
+        private static String countWorkers(ClusterStatus cluster) {
             Map<String, Integer> counts = new LinkedHashMap<>();
             List.of(SERVING, "suspect", "down").forEach(state -> counts.put(state, 0));
-            nodes.stream().filter(Status::isWorker).forEach(node -> counts.merge(state(node), 1, Integer::sum));
+            cluster.workers().forEach(node -> counts.merge(state(node), 1, Integer::sum));
             return counts.entrySet().stream()
                     .map(count -> count.getValue() + " " + count.getKey())
                     .collect(Collectors.joining(", "));
         }
 
-        private static String describe(JsonObject node, List<JsonObject> nodes) {
-            boolean replaced = nodes.stream()
-                    .anyMatch(other -> other.getString("name").equals(node.getString("name"))
-                            && other.getInteger("number", -1) > node.getInteger("number", Integer.MAX_VALUE));
+        private static String describe(Node node, ClusterStatus cluster) {
+            boolean replaced = node.storage().number() >= 0 && !node.equals(cluster.worker(node.name()).orElse(node));
             return switch (state(node)) {
                 case "left" -> "has left, and waits for its restart";
-                case NO_DATABASE -> "cannot use its database: " + node.getString("database");
+                case NO_DATABASE -> "cannot use its database: " + node.storage().database();
                 default -> replaced ? "has a new database; the old one is " + state(node) : "is " + state(node);
             };
         }

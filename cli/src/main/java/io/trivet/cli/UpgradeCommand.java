@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.NotDoneException;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -17,33 +18,29 @@ import picocli.CommandLine.Command;
 final class UpgradeCommand extends ClientCommand {
     @Override
     int run() {
-        JsonObject cluster = client.admin().cluster().await();
         if (shared.json()) {
-            streams.printJson(cluster);
+            streams.printJson(client.admin().cluster().await());
             return 0;
         }
+        ClusterStatus cluster = client.admin().status().await();
         AlignedTable table = new AlignedTable().row("NAME", "STATUS", "RELEASE", "CLUSTER VERSIONS");
-        StatusCommands.objects(cluster, "nodes")
-                .forEach(node -> table.row(
-                        node.getString("name"), node.getString("status"), node.getString("version"), range(node)));
+        cluster.nodes().forEach(node -> table.row(node.name(), node.status(), node.versions().release(), range(node.versions())));
         table.print(streams);
         streams.printFields();
-        streams.printFields("The cluster has version " + cluster.getValue("cluster_version") + ".");
-        streams.printFields(nextStep(cluster));
+        streams.printFields("The cluster has version " + cluster.upgrade().clusterVersion() + ".");
+        streams.printFields(nextStep(cluster.upgrade()));
         return 0;
     }
 
-    private static String range(JsonObject node) {
-        Integer lowest = node.getInteger("lowest_cluster_version");
-        Integer highest = node.getInteger("highest_cluster_version");
-        return lowest == null ? null : lowest.equals(highest) ? lowest.toString() : lowest + " to " + highest;
+    private static String range(ClusterStatus.Versions versions) {
+        String highest = versions.highest() == versions.lowest() ? "" : " to " + versions.highest();
+        return versions.lowest() == 0 ? null : versions.lowest() + highest;
     }
 
-    private static String nextStep(JsonObject cluster) {
-        JsonObject upgrade = cluster.getJsonObject("upgrade");
-        return upgrade == null
-                ? "There is nothing to finalize."
-                : upgrade.getString("obstacle", "You can still go back, or run 'trivet upgrade finalize'.");
+    private static String nextStep(ClusterStatus.Upgrade upgrade) {
+        return upgrade.pending()
+                ? upgrade.obstacle().orElse("You can still go back, or run 'trivet upgrade finalize'.")
+                : "There is nothing to finalize.";
     }
 
     @Command(
@@ -71,9 +68,9 @@ final class UpgradeCommand extends ClientCommand {
         private Optional<Integer> clusterVersionIn(long mapVersion) {
             try {
                 for (int poll = 0; poll < MAX_POLLS; poll++) {
-                    JsonObject cluster = client.admin().cluster().await();
-                    if (cluster.getLong("map_version") >= mapVersion) {
-                        return Optional.of(cluster.getInteger("cluster_version"));
+                    ClusterStatus cluster = client.admin().status().await();
+                    if (cluster.mapVersion() >= mapVersion) {
+                        return Optional.of(cluster.upgrade().clusterVersion());
                     }
                     vertx.timer(POLL_MILLIS).await();
                 }

@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.NotDoneException;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -27,11 +28,11 @@ final class WorkerCommands {
         }
 
         @Override
-        int remaining(JsonObject cluster) {
-            return StatusCommands.objects(cluster, "nodes")
-                    .filter(node -> worker.equals(node.getString("name")) || worker.equals(node.getString("number")))
-                    .mapToInt(node ->
-                            Math.max(node.getInteger("replicas", 0), node.getBoolean("map_voter", false) ? 1 : 0))
+        int remaining(ClusterStatus cluster) {
+            return cluster.nodes().stream()
+                    .filter(node -> worker.equals(node.name()) || worker.equals("" + node.storage().number()))
+                    .map(ClusterStatus.Node::storage)
+                    .mapToInt(storage -> Math.max(storage.replicas(), storage.mapVoter() ? 1 : 0))
                     .max()
                     .orElseGet(() -> super.remaining(cluster));
         }

@@ -42,7 +42,7 @@ record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCal
         boolean specFails = specFails(all, pods);
         try {
             ClusterReport report =
-                    ClusterReport.of(workers.any(pods, client -> client.admin().cluster()));
+                    ClusterReport.of(workers.any(pods, client -> client.admin().status()));
             return new ObservedCluster(pods, Optional.of(report), "", rollout, specFails);
         } catch (TrivetException | IllegalStateException silence) {
             return new ObservedCluster(pods, Optional.empty(), silence.getMessage(), rollout, specFails);

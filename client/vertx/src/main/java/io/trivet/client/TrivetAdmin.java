@@ -1,5 +1,6 @@
 package io.trivet.client;
 
+import io.trivet.api.ClusterStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.List;
 public interface TrivetAdmin {
     /** Returns all nodes and the progress of partition moves. */
     Future<JsonObject> cluster();
+
+    /** Returns the main fields of {@link #cluster()} as a record. */
+    Future<ClusterStatus> status();
 
     /** Checks the cluster as {@code trivet doctor} does. This takes up to two seconds, and changes nothing. */
     Future<JsonObject> diagnosis();

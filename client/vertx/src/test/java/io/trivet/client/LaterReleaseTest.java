@@ -1,9 +1,11 @@
 package io.trivet.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.NotDoneException;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -34,5 +36,18 @@ class LaterReleaseTest extends ScriptedClientFixture {
 
         assertEquals("later-refusal", refusal.type());
         assertEquals(2, node.calls.size());
+    }
+
+    @Test
+    void readsAStatusWithUnknownFieldsAndValues() {
+        String json = """
+                {"later": {}, "map_version": 5000000000, "progress": {"later": 1, "done_per_second": 2}, "nodes": [
+                 {"name": "a", "role": "later", "status": "UP", "later": []},
+                 {"name": "b", "role": "worker", "status": "LATER", "database": "ok", "membership": "later"}]}""";
+        ClusterStatus status = clientOf(node(ScriptedNode.status(200, json))).admin().status().await();
+        assertEquals(5_000_000_000L, status.mapVersion());
+        assertEquals(2, status.partitions().movesPerSecond());
+        assertEquals(status.nodes().subList(1, 2), status.workers());
+        assertFalse(status.worker("b").orElseThrow().isServing());
     }
 }

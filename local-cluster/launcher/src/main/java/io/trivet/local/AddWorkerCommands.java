@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.local.tools.UserError;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -120,12 +121,12 @@ final class AddWorkerCommands {
             NodeSpec worker = workers.get(0);
             warnOfIgnoredSettings();
             try (LocalClient client = LocalClient.of(context.cluster())) {
-                ClusterOverview overview = client.overview();
+                ClusterStatus overview = client.overview();
                 awaitSafeToDelete(worker.name(), overview, client);
                 directory.withLock(() -> restartEmpty(worker));
                 if (!background) {
                     int oldNumber = overview.worker(worker.name())
-                            .map(ClusterOverview.Worker::number)
+                            .map(old -> old.storage().number())
                             .orElse(-1);
                     awaitRefill(worker.name(), oldNumber, client);
                 }
@@ -134,24 +135,24 @@ final class AddWorkerCommands {
         }
 
         /** Returns once the other workers hold all data, and fails if they cannot. */
-        private void awaitSafeToDelete(String name, ClusterOverview overview, LocalClient client) {
+        private void awaitSafeToDelete(String name, ClusterStatus overview, LocalClient client) {
             if (overview.replicas() < 2) {
                 throw new UserError("Cannot replace " + name + ": it holds the only replica of its keys."
                         + " Nothing was changed. Use 'add' and then 'remove " + name + "' instead.");
             }
-            for (ClusterOverview.Worker other : overview.workers()) {
-                if (!other.name().equals(name) && !other.isRemoved() && !other.isUp()) {
+            for (ClusterStatus.Node other : overview.workers()) {
+                if (!other.name().equals(name) && !other.storage().membership().equals("removed") && !other.isServing()) {
                     throw new UserError("Cannot replace " + name + " while " + other.name() + " is not healthy ("
                             + other.status() + "): the two may hold the only replicas of a key."
                             + " Nothing was changed. Start or remove " + other.name() + ", then try again.");
                 }
             }
             boolean isUp =
-                    overview.worker(name).filter(ClusterOverview.Worker::isUp).isPresent();
+                    overview.worker(name).filter(ClusterStatus.Node::isServing).isPresent();
             client.awaitMoves(
                     context,
                     "Replicating:",
-                    now -> now.moving() + now.unavailable() + (isUp ? now.underReplicated() : 0),
+                    now -> now.partitions().moving() + now.partitions().unavailable() + (isUp ? now.partitions().underReplicated() : 0),
                     name + " was not replaced, because some partitions still lack replicas. Try again later.");
         }
 
@@ -170,16 +171,21 @@ final class AddWorkerCommands {
             client.awaitMoves(
                     context,
                     "Copying:",
-                    now -> now.underReplicated() + now.remaining() + (hasRejoined(now, name, oldNumber) ? 0 : 1),
+                    now -> unfinished(now.partitions()) + (hasRejoined(now, name, oldNumber) ? 0 : 1),
                     "Copying data to " + name + " continues in the background. Check the progress with "
                             + context.hint("status") + ".");
             terminal.println("Replaced " + name + ". All partitions are fully replicated again.");
         }
 
+        private static int unfinished(ClusterStatus.Partitions partitions) {
+            return partitions.underReplicated() + partitions.moving() + partitions.waiting();
+        }
+
         /** The replacement keeps the worker's name, but gets a higher number in the cluster map. */
-        private static boolean hasRejoined(ClusterOverview overview, String name, int oldNumber) {
+        private static boolean hasRejoined(ClusterStatus overview, String name, int oldNumber) {
             return overview.worker(name)
-                    .filter(worker -> worker.number() > oldNumber && worker.replicaCount() > 0)
+                    .map(ClusterStatus.Node::storage)
+.filter(now -> now.number() > oldNumber && (now.replicas() > 0 || now.mapVoter()))
                     .isPresent();
         }
     }

@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
 import io.trivet.cli.CliRuntime;
 import io.trivet.cli.MoveProgressBar;
@@ -87,11 +88,10 @@ final class LocalClient implements AutoCloseable {
         return call(trivet -> command.apply(trivet.admin())).getLong("map_version", 0L);
     }
 
-    ClusterOverview overview() {
+    ClusterStatus overview() {
         // If no node answers at once, the client retries, and explains its failure.
         return tryOverview()
-                .orElseGet(
-                        () -> new ClusterOverview(call(trivet -> trivet.admin().cluster())));
+                .orElseGet(() -> call(trivet -> trivet.admin().status()));
     }
 
     /**
@@ -102,7 +102,7 @@ final class LocalClient implements AutoCloseable {
     void awaitMoves(
             CommandContext context,
             String label,
-            ToIntFunction<ClusterOverview> remainingPartitions,
+            ToIntFunction<ClusterStatus> remainingPartitions,
             String unfinished) {
         Terminal terminal = context.terminal();
         int remaining = Integer.MAX_VALUE;
@@ -110,12 +110,12 @@ final class LocalClient implements AutoCloseable {
         try (MoveProgressBar bar =
                 new MoveProgressBar(label, new PrintWriter(terminal.out(), true), terminal.interactive())) {
             while (true) {
-                Optional<ClusterOverview> overview = tryOverview();
+                Optional<ClusterStatus> overview = tryOverview();
                 if (overview.isPresent()) {
                     int before = remaining;
                     remaining = remainingPartitions.applyAsInt(overview.get());
                     changedNanos = remaining == before ? changedNanos : System.nanoTime();
-                    bar.update(remaining, overview.get().secondsLeft());
+                    bar.update(remaining, overview.get().partitions().secondsLeft().orElse(null));
                 }
                 if (remaining == 0) {
                     return;
@@ -131,7 +131,7 @@ final class LocalClient implements AutoCloseable {
     }
 
     /** Asks the controllers first. The client would ask any node, and a worker may still have an old cluster map. */
-    private Optional<ClusterOverview> tryOverview() {
+    private Optional<ClusterStatus> tryOverview() {
         return nodes.stream()
                 .filter(NodeProcess::canRespond)
                 .flatMap(node -> node.probeOverview(token).stream())

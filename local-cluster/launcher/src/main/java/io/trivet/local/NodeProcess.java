@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
 import io.vertx.core.buffer.Buffer;
@@ -108,8 +109,8 @@ record NodeProcess(
     }
 
     /** Returns the cluster as this node sees it. */
-    Optional<ClusterOverview> probeOverview(Optional<String> token) {
-        return probe("/v1/cluster", token).map(ClusterOverview::new);
+    Optional<ClusterStatus> probeOverview(Optional<String> token) {
+        return probe("/v1/cluster", token).map(json -> ClusterStatus.of(json.getMap()));
     }
 
     private Status probeReadiness() {

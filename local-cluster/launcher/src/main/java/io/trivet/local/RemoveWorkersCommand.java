@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
@@ -32,12 +33,12 @@ final class RemoveWorkersCommand extends LocalCommand {
     }
 
     private void removeAll(List<NodeSpec> workers) {
-        ClusterOverview overview = client.overview();
+        ClusterStatus overview = client.overview();
         // Only workers that are running and belong to the cluster can be drained.
         List<NodeSpec> alive = workers.stream()
                 .filter(worker -> context.cluster().process(worker.name()).isRunning())
                 .filter(worker -> overview.worker(worker.name())
-                        .filter(known -> !known.isRemoved())
+                        .filter(known -> !known.storage().membership().equals("removed"))
                         .isPresent())
                 .toList();
         workers.stream()
@@ -58,19 +59,27 @@ final class RemoveWorkersCommand extends LocalCommand {
         client.awaitMoves(
                 context,
                 "Draining:",
-                overview -> overview.remainingAsOf(
-                        mapVersion,
-                        draining.stream().mapToInt(overview::replicaCount).sum()),
+                // An older cluster map cannot show the work of the drain yet.
+                overview -> Math.max(
+                        overview.mapVersion() < mapVersion ? 1 : 0,
+                        draining.stream().mapToInt(name -> replicaCount(overview, name)).sum()),
                 "Draining continues in the background. Check the progress with " + context.hint("status")
                         + ". To cancel it, run: " + context.clientCommandLine("undrain WORKER"));
         terminal.println("Drained " + String.join(", ", draining) + ".");
     }
 
-    private void checkNotNeeded(String name, ClusterOverview overview) {
-        if (overview.unavailable() > 0 && overview.replicaCount(name) > 0) {
+    /** Counts a replica of the cluster map too. */
+    private static int replicaCount(ClusterStatus overview, String name) {
+        return overview.worker(name)
+                .map(worker -> worker.storage().replicas() + (worker.storage().mapVoter() ? 1 : 0))
+                .orElse(0);
+    }
+
+    private void checkNotNeeded(String name, ClusterStatus overview) {
+        if (overview.partitions().unavailable() > 0 && replicaCount(overview, name) > 0) {
             throw new UserError("Cannot remove " + name
                     + ": unavailable partitions may need its data. Nothing was changed.\n"
-                    + overview.outageReason().map(reason -> reason + "\n").orElse("") + "Start the worker with "
+                    + overview.partitions().outage().map(reason -> reason + "\n").orElse("") + "Start the worker with "
                     + context.hint("start " + name) + ". If it is permanently lost, name all lost workers in: "
                     + context.clientCommandLine("recover " + name));
         }
@@ -83,7 +92,7 @@ final class RemoveWorkersCommand extends LocalCommand {
         while (!tryRemove(worker, mayRetry)) {
             boolean seenAsDown = client.overview()
                     .worker(worker.name())
-                    .filter(ClusterOverview.Worker::isDown)
+                    .filter(known -> known.status().equals("DOWN"))
                     .isPresent();
             context.cancellation().sleep(RETRY_INTERVAL);
             mayRetry = !seenAsDown && System.nanoTime() - startNanos < FAILURE_DETECTION_TIMEOUT.toNanos();

@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.cli.MoveProgressBar;
 import io.trivet.local.ManagedProcess.Status;
 import io.trivet.local.tools.Terminal;
@@ -69,7 +70,7 @@ final class StatusReport {
         cluster.nodes().stream()
                 .flatMap(node -> node.probeOverview(Optional.empty()).stream())
                 .findFirst()
-                .ifPresent(this::printPartitions);
+                .ifPresent(status -> printPartitions(status.partitions()));
         return statuses.stream().allMatch(Status::isReady) ? 0 : UserError.EXIT_FAILED;
     }
 
@@ -90,16 +91,19 @@ final class StatusReport {
         }
     }
 
-    private void printPartitions(ClusterOverview overview) {
-        if (overview.remaining() > 0) {
-            int inPlace = overview.partitions() - overview.remaining();
-            terminal.println("\nRebalancing: " + MoveProgressBar.draw(inPlace, overview.partitions()) + " " + inPlace
-                    + " of " + overview.partitions() + " partitions in place, " + overview.moving() + " moving"
-                    + overview.describeRate());
+    private void printPartitions(ClusterStatus.Partitions partitions) {
+        int inPlace = partitions.count() - partitions.moving() - partitions.waiting();
+        if (inPlace < partitions.count()) {
+            String rate = partitions.movesPerSecond() > 0 ? ", %.1f per second".formatted(partitions.movesPerSecond()) : "";
+            int seconds = partitions.secondsLeft().orElse(0);
+            String left = seconds < 100 ? seconds + " s" : (seconds + 30) / 60 + " min";
+            terminal.println("\nRebalancing: " + MoveProgressBar.draw(inPlace, partitions.count()) + " " + inPlace
+                    + " of " + partitions.count() + " partitions in place, " + partitions.moving() + " moving"
+                    + rate + (seconds > 0 ? ", about " + left + " left" : ""));
         }
-        printPartitionCount(overview.underReplicated(), "under-replicated");
-        printPartitionCount(overview.unavailable(), "unavailable");
-        overview.outageReason().ifPresent(terminal::println);
+        printPartitionCount(partitions.underReplicated(), "under-replicated");
+        printPartitionCount(partitions.unavailable(), "unavailable");
+        partitions.outage().ifPresent(terminal::println);
     }
 
     private void printPartitionCount(int count, String state) {

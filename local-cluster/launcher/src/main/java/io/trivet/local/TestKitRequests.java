@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
@@ -52,7 +53,7 @@ final class TestKitRequests implements AutoCloseable {
     private boolean seesHealthyCluster(NodeProcess node) {
         return node.probeOverview(token)
                 .filter(view ->
-                        view.unavailable() == 0 && view.workers().stream().allMatch(ClusterOverview.Worker::isUp))
+                        view.partitions().unavailable() == 0 && view.workers().stream().allMatch(ClusterStatus.Node::isServing))
                 .isPresent();
     }
 

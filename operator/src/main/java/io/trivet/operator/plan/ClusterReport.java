@@ -1,13 +1,14 @@
 package io.trivet.operator.plan;
 
-import io.vertx.core.json.JsonObject;
+import io.trivet.api.ClusterStatus;
+import io.trivet.api.ClusterStatus.Node;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The answer of one node to {@code /v1/cluster}.
+ * The facts from one node's {@link ClusterStatus} that decide the next step.
  *
  * @param current false if another node has a newer cluster map, in which more workers may exist
  * @param workers all workers in the cluster map that were not removed, the oldest first
@@ -41,46 +42,37 @@ public record ClusterReport(
         }
     }
 
-    public static ClusterReport of(JsonObject json) {
-        List<JsonObject> nodes =
-                json.getJsonArray("nodes").stream().map(JsonObject.class::cast).toList();
-        List<JsonObject> live = nodes.stream()
-                .filter(node -> node.getString("status").equals("UP"))
+    public static ClusterReport of(ClusterStatus status) {
+        List<ClusterStatus.Versions> live = status.nodes().stream()
+                .filter(node -> node.status().equals("UP"))
+                .map(Node::versions)
                 .toList();
-        List<Worker> workers = nodes.stream()
-                .filter(node -> !node.getString("membership", "removed").equals("removed"))
+        List<Worker> workers = status.nodes().stream()
+                .filter(node -> !List.of("", "removed").contains(node.storage().membership()))
                 .map(node -> new Worker(
-                        node.getString("name"),
-                        node.getInteger("number"),
-                        node.getString("zone"),
-                        live.contains(node) && node.getString("database").equals("ok"),
-                        node.getString("membership").equals("draining"),
-                        node.getInteger("replicas"),
-                        node.getBoolean("map_voter")))
+                        node.name(),
+                        node.storage().number(),
+                        node.zone(),
+                        node.isServing(),
+                        node.storage().membership().equals("draining"),
+                        node.storage().replicas(),
+                        node.storage().mapVoter()))
                 .sorted(Comparator.comparingInt(Worker::number))
                 .toList();
-        JsonObject progress = json.getJsonObject("progress");
+        ClusterStatus.Partitions partitions = status.partitions();
         // A starting worker is listed without its replicas. They count as missing, or its disk would look unused.
-        int unlisted = json.getInteger("partitions") * json.getInteger("replicas")
+        int unlisted = partitions.count() * status.replicas()
                 - workers.stream().mapToInt(Worker::replicas).sum();
+        String releases = live.stream().map(ClusterStatus.Versions::release).distinct().sorted().collect(Collectors.joining(","));
         return new ClusterReport(
-                json.getString("cluster_id"),
-                live.stream().allMatch(node -> node.getLong("map_version") <= json.getLong("map_version")),
+                status.id(),
+                live.stream().allMatch(versions -> versions.map() <= status.mapVersion()),
                 workers,
-                progress.getInteger("moving"),
-                Math.max(progress.getInteger("under_replicated"), Math.min(unlisted, json.getInteger("partitions"))),
-                progress.getInteger("unavailable"),
-                Optional.ofNullable(json.getString("unavailable_because")),
-                releases(live, json.getJsonObject("upgrade")));
-    }
-
-    private static Releases releases(List<JsonObject> live, JsonObject upgrade) {
-        String names = live.stream()
-                .map(node -> node.getString("version"))
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(","));
-        return new Releases(names, upgrade != null && !upgrade.containsKey("obstacle"));
+                partitions.moving(),
+                Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count())),
+                partitions.unavailable(),
+                partitions.outage(),
+                new Releases(releases, status.upgrade().pending() && status.upgrade().obstacle().isEmpty()));
     }
 
     List<Worker> workersNamed(String name) {

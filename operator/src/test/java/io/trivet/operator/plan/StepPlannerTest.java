@@ -3,6 +3,7 @@ package io.trivet.operator.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.operator.manifest.TestResources;
 import io.trivet.operator.plan.WorkerPod.Leaving;
 import io.trivet.operator.plan.WorkerPod.State;
@@ -107,14 +108,14 @@ final class StepPlannerTest {
 
     @Test
     void theReplicasOfAStartingWorkerCountAsMissing() {
-        ClusterReport report = ClusterReport.of(new JsonObject("""
+        ClusterReport report = ClusterReport.of(ClusterStatus.of(new JsonObject("""
                 {"cluster_id": "c", "map_version": 7, "partitions": 8, "replicas": 1,
                  "progress": {"moving": 0, "under_replicated": 0, "unavailable": 0},
                  "nodes": [
                    {"name": "a", "status": "UP", "version": "1", "map_version": 7, "number": 0, "database": "ok",
                     "membership": "active", "replicas": 5, "map_voter": true},
                    {"name": "b", "status": "UP", "version": "2", "map_version": 8}]}
-                """));
+                """).getMap()));
         assertEquals(3, report.underReplicated());
         assertFalse(report.current());
         assertEquals(new ClusterReport.Releases("1,2", false), report.releases());

@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.StallMonitor;
 import io.trivet.system.chaos.DrainFaults;
@@ -8,7 +9,6 @@ import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.cluster.ClusterInspector;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.cluster.ReportedStatus;
 import io.trivet.system.load.BulkKeys;
 import io.trivet.system.load.SteadyLoad;
 import io.trivet.system.support.ProgressLog;
@@ -116,7 +116,7 @@ class HealingIT {
         });
         int now = number("w2");
         boolean retired = fixture.inspector().status().workers().stream()
-                .noneMatch(worker -> worker.number() == old && !worker.isRemoved());
+                .noneMatch(worker -> worker.storage().number() == old && isMember(worker));
         if (now == old || !retired) {
             throw new GuaranteeViolation(
                     "Expected worker %d to be removed and w2 to have a new number, found %s.",
@@ -129,8 +129,13 @@ class HealingIT {
         return fixture.inspector()
                 .status()
                 .worker(worker)
-                .map(ReportedStatus.Worker::number)
+                .filter(HealingIT::isMember)
+.map(member -> member.storage().number())
                 .orElseThrow(() -> new GuaranteeViolation("Expected a worker %s, found none.", worker));
+    }
+
+    private static boolean isMember(ClusterStatus.Node worker) {
+        return worker.storage().number() >= 0 && !worker.storage().membership().equals("removed");
     }
 
     private void growByTwo() {
@@ -175,7 +180,7 @@ class HealingIT {
         TimedWait.until("rebalancing with " + what, TIMEOUT, () -> {
             load.check();
             return fixture.inspector().statuses().stream()
-                    .flatMap(status -> status.unsettled().or(() -> imbalance(status, workers)).stream())
+                    .flatMap(status -> ClusterInspector.remainingWork(status).or(() -> imbalance(status, workers)).stream())
                     .findFirst();
         });
         double seconds = ProgressLog.secondsSince(since);
@@ -196,17 +201,17 @@ class HealingIT {
     private void killWhileMoving(String activeController) {
         TimedWait.untilPromptly("waiting for rebalancing to start", TIMEOUT, () -> {
             load.check();
-            return fixture.inspector().statuses().stream().anyMatch(status -> status.moving() > 0)
+            return fixture.inspector().statuses().stream().anyMatch(status -> status.partitions().moving() > 0)
                     ? Optional.empty()
                     : Optional.of("No partition is moving.");
         });
         load.nodeDown(cluster.node(activeController));
         cluster.killDirectly(activeController);
         long killed = System.nanoTime();
-        ReportedStatus status = fixture.inspector().status();
+        ClusterStatus status = fixture.inspector().status();
         fixture.log(
                 "Killed the active controller %s with %d partitions moving and %d waiting.",
-                activeController, status.moving(), status.waiting());
+                activeController, status.partitions().moving(), status.partitions().waiting());
         TimedWait.until(
                 "waiting for another active controller",
                 TIMEOUT,
@@ -221,16 +226,16 @@ class HealingIT {
                 fixture.inspector().status().activeController().orElse("none yet"));
     }
 
-    private static Optional<String> imbalance(ReportedStatus status, List<String> workers) {
-        double expected = (double) REPLICAS * status.partitions() / workers.size();
+    private static Optional<String> imbalance(ClusterStatus status, List<String> workers) {
+        double expected = (double) REPLICAS * status.partitions().count() / workers.size();
         return status.workers().stream()
-                .filter(worker -> !worker.isRemoved())
+                .filter(HealingIT::isMember)
                 .filter(worker -> workers.contains(worker.name())
-                        ? Math.abs(worker.replicas() - expected) > expected * TOLERANCE
-                        : worker.replicas() > 0)
+                        ? Math.abs(worker.storage().replicas() - expected) > expected * TOLERANCE
+                        : worker.storage().replicas() > 0)
                 .findFirst()
                 .map(worker -> "%s has %d replicas according to %s"
                         .formatted(
-                                worker.name(), worker.replicas(), status.from().name()));
+                                worker.name(), worker.storage().replicas(), status.answeredBy()));
     }
 }

@@ -1,8 +1,8 @@
 package io.trivet.benchmark.faults;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.local.tools.LocalHttpClient;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,15 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A Trivet cluster that the user has already started. */
 final class TrivetTarget implements FaultTarget {
     /** With this many candidates, every worker almost certainly leads some of them. */
     private static final int CANDIDATES_PER_KEY = 4;
 
-    private static final List<String> PENDING_WORK_FIELDS =
-            List.of("moving", "waiting", "under_replicated", "unavailable");
     private static final List<String> FAULT_KINDS = List.of("pause w", "kill w", "pause c", "pause pg");
 
     private final CounterStore store;
@@ -47,7 +44,11 @@ final class TrivetTarget implements FaultTarget {
     }
 
     private static Future<EntryPoint> identify(LocalHttpClient http, int port) {
-        return http.getJson(port, "/v1/cluster").map(json -> new EntryPoint(json.getString("answered_by"), port));
+        return status(http, port).map(status -> new EntryPoint(status.answeredBy(), port));
+    }
+
+    private static Future<ClusterStatus> status(LocalHttpClient http, int port) {
+        return http.getJson(port, "/v1/cluster").map(json -> ClusterStatus.of(json.getMap()));
     }
 
     @Override
@@ -137,27 +138,22 @@ final class TrivetTarget implements FaultTarget {
         List<Future<Boolean>> all =
                 new ArrayList<>(entryPoints.stream().map(this::isReady).toList());
         EntryPoint first = entryPoints.get(0);
-        all.add(http.getJson(first.port(), "/v1/cluster").map(TrivetTarget::isSettled));
+        all.add(status(http, first.port()).map(TrivetTarget::isSettled));
         all.add(http.getJson(first.port(), "/v1/partitions").map(TrivetTarget::hasOnlyPreferredLeaders));
         return Future.all(all)
                 .map(answered -> all.stream().allMatch(Future::result))
                 .otherwise(false);
     }
 
-    private static boolean isSettled(JsonObject cluster) {
-        JsonObject progress = cluster.getJsonObject("progress", new JsonObject());
-        return PENDING_WORK_FIELDS.stream().allMatch(name -> progress.getInteger(name, 0) == 0)
-                && objects(cluster.getJsonArray("nodes"))
-                        .allMatch(node -> node.getString("status").equals("UP"));
+    private static boolean isSettled(ClusterStatus cluster) {
+        return cluster.partitions().areSettled()
+                && cluster.nodes().stream().allMatch(node -> node.status().equals("UP"));
     }
 
     private static boolean hasOnlyPreferredLeaders(JsonObject page) {
-        return objects(page.getJsonArray("partitions"))
+        return page.getJsonArray("partitions").stream()
+.map(JsonObject.class::cast)
                 .allMatch(each -> each.getString("preferred_leader").equals(each.getString("leader")));
-    }
-
-    private static Stream<JsonObject> objects(JsonArray array) {
-        return IntStream.range(0, array.size()).mapToObj(array::getJsonObject);
     }
 
     /** Leaves the user's cluster running. */

@@ -7,7 +7,6 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.BenchmarkContext;
-import io.trivet.benchmark.system.RecoveryProgress;
 import io.trivet.benchmark.system.TrivetSystem;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
@@ -65,7 +64,7 @@ record DataMoves(TrivetSystem trivet, BenchmarkContext context, ScaleFigures fig
             if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
                 throw new UserError("The moves did not end within " + TIMEOUT.toHours() + " hours.");
             }
-        } while (trivet.progress("").filter(RecoveryProgress::isFullyReplicated).isEmpty());
+        } while (!trivet.isSettled());
         return (System.nanoTime() - startNanos) / 1e9;
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.benchmark.system;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
@@ -239,13 +240,11 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                 context.querySum(List.of(server(worker).access()), query));
     }
 
-    /** Returns the controller's view of the moves and of one worker, unless the controller has none. */
-    public Optional<RecoveryProgress> progress(String worker) {
+    /** Returns whether the controller sees all partitions in place and fully replicated. */
+    public boolean isSettled() {
         LocalHttpClient.Response response = context.await(
                 "Reading the cluster status", TIMEOUT, context.http().get(port, "/v1/cluster"));
-        return Optional.of(response)
-                .filter(LocalHttpClient.Response::isOk)
-                .map(ok -> RecoveryProgress.of(ok.json(), worker));
+        return response.isOk() && ClusterStatus.of(response.json().getMap()).partitions().areSettled();
     }
 
     private long pid(String name) {

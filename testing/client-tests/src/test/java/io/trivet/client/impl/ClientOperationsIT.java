@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.Consistency;
 import io.trivet.api.FailedCondition;
@@ -227,6 +228,10 @@ class ClientOperationsIT {
     void showsTheCluster(TrivetClient client) {
         TrivetAdmin admin = client.admin();
         assertEquals(3, admin.workers().await().getJsonArray("workers").size());
+        ClusterStatus status = admin.status().await();
+        assertEquals(admin.cluster().await().getString("cluster_id"), status.id());
+        assertEquals(3, status.workers().size());
+        assertEquals("active", status.worker("w1").orElseThrow().storage().membership());
         assertEquals("w1", admin.worker("w1").await().getString("name"));
         assertFalse(
                 admin.partitions(null, null).await().getJsonArray("partitions").isEmpty());

@@ -1,11 +1,13 @@
 package io.trivet.system.cluster;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.fixture.Waits;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,21 +62,24 @@ public final class ClusterInspector {
         return query(path).get(0).json();
     }
 
-    public List<ReportedStatus> statuses() {
-        return query(ReportedStatus.PATH).stream()
-                .map(answered -> new ReportedStatus(answered.from(), answered.json()))
+    public List<ClusterStatus> statuses() {
+        return query("/v1/cluster").stream()
+                .map(answered -> ClusterStatus.of(answered.json().getMap()))
                 .toList();
     }
 
     /** Returns the status from the node with the newest cluster map. */
-    public ReportedStatus status() {
+    public ClusterStatus status() {
         return statuses().stream()
-                .max((a, b) -> Long.compare(version(a), version(b)))
+                .max(Comparator.comparingLong(ClusterStatus::mapVersion))
                 .orElseThrow();
     }
 
-    private static long version(ReportedStatus status) {
-        return status.json().getLong("map_version");
+    /** Describes the remaining work, or is empty if every partition is in place and fully replicated. */
+    public static Optional<String> remainingWork(ClusterStatus status) {
+        return status.partitions().areSettled()
+                ? Optional.empty()
+                : Optional.of(status.answeredBy() + " reports: " + status.partitions());
     }
 
     /** Waits until every responding node reports that all partitions are in place. */
@@ -83,14 +88,14 @@ public final class ClusterInspector {
                 "waiting for the cluster to settle",
                 SETTLE_TIMEOUT,
                 () -> statuses().stream()
-                        .flatMap(status -> status.unsettled().stream())
+                        .flatMap(status -> remainingWork(status).stream())
                         .findFirst());
     }
 
     /** Returns the reason why the cluster has not settled, if there is one. */
     Optional<String> unsettled() {
         try {
-            return status().unsettled();
+            return remainingWork(status());
         } catch (AssertionError noResponse) {
             return Optional.of(String.valueOf(noResponse.getMessage()));
         }
