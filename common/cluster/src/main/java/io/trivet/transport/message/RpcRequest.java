@@ -12,6 +12,7 @@ import io.trivet.core.link.FeedRequest;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** A request from one RPC endpoint to another. */
@@ -19,8 +20,29 @@ public sealed interface RpcRequest {
     /** The estimated heap size of a request in progress, without keys and values. */
     int OVERHEAD_BYTES = 400;
 
+    /** Each type of request needs an entry, except {@link ToReplica}, which has a stricter check. */
+    Map<Class<? extends RpcRequest>, Class<? extends RpcResponse>> RESPONSE_TYPES = Map.ofEntries(
+            Map.entry(Execute.class, RpcResponse.Executed.class),
+            Map.entry(GetMap.class, RpcResponse.NewestMap.class),
+            Map.entry(GetLineage.class, RpcResponse.Lineage.class),
+            Map.entry(DeclareLost.class, RpcResponse.Ok.class),
+            Map.entry(TakeLeadership.class, RpcResponse.Ok.class),
+            Map.entry(TransferLeadership.class, RpcResponse.Ok.class),
+            Map.entry(ListKeys.class, RpcResponse.KeyPage.class),
+            Map.entry(GetStoredRow.class, RpcResponse.StoredRow.class),
+            Map.entry(ListStoredKeys.class, RpcResponse.KeyPage.class),
+            Map.entry(PollChanges.class, RpcResponse.PolledChanges.class),
+            Map.entry(Backup.class, RpcResponse.BackupPart.class),
+            Map.entry(Feed.class, RpcResponse.FeedPart.class),
+            Map.entry(RunCommand.class, RpcResponse.CommandResult.class),
+            Map.entry(GetFacts.class, RpcResponse.Facts.class),
+            Map.entry(GetClock.class, RpcResponse.Clock.class),
+            Map.entry(Ping.class, RpcResponse.Ok.class));
+
     /** Whether the response matches this request. Other responses are dropped. */
-    boolean isAnsweredBy(RpcResponse response);
+    default boolean isAnsweredBy(RpcResponse response) {
+        return RESPONSE_TYPES.get(getClass()) == response.getClass();
+    }
 
     /** Whether the receiver drops this request if it arrives after its deadline. */
     default boolean expires() {
@@ -91,11 +113,6 @@ public sealed interface RpcRequest {
     /** A client operation that a gateway sends to a worker. Its deadline always refers to the local clock. */
     record Execute(OperationRequest request) implements RpcRequest {
         @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Executed;
-        }
-
-        @Override
         public long heapBytes() {
             Operation operation = request.operation();
             return OVERHEAD_BYTES
@@ -110,89 +127,39 @@ public sealed interface RpcRequest {
     }
 
     /** Asks for the newest chosen cluster map that the receiver knows. */
-    record GetMap() implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.NewestMap;
-        }
-    }
+    record GetMap() implements RpcRequest {}
 
     /** Asks for the newest lineage that the receiver has seen of the database with this identity. */
-    record GetLineage(UUID identity) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Lineage;
-        }
-    }
+    record GetLineage(UUID identity) implements RpcRequest {}
 
     /**
      * Reports that an operator has declared these workers lost. The receiver's lineage check stops waiting for them.
      */
-    record DeclareLost(UUID cluster, List<UUID> workers) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Ok;
-        }
-    }
+    record DeclareLost(UUID cluster, List<UUID> workers) implements RpcRequest {}
 
     /** Asks the receiver to lead a partition whose leader has stepped down for it. */
-    record TakeLeadership(int partition) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Ok;
-        }
-    }
+    record TakeLeadership(int partition) implements RpcRequest {}
 
     /** Asks the leader to hand a partition to another worker, without leaving any operation's outcome unknown. */
-    record TransferLeadership(int partition, int targetWorker) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Ok;
-        }
-    }
+    record TransferLeadership(int partition, int targetWorker) implements RpcRequest {}
 
     /** Asks for a page of keys, in key order. Only leaders that have verified their stored rows can answer. */
     record ListKeys(List<Integer> partitions, Bytes prefix, Bytes after, int limit, boolean includeValues)
-            implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.KeyPage;
-        }
-    }
+            implements RpcRequest {}
 
     /** Asks for the row that the receiver stores for a key. The row may not be the chosen one. */
-    record GetStoredRow(int partition, Bytes key) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.StoredRow;
-        }
-    }
+    record GetStoredRow(int partition, Bytes key) implements RpcRequest {}
 
     /** Asks for a page of the keys that a lane stores, in key order. The rows may not be the chosen ones. */
-    record ListStoredKeys(Bytes after, int limit, boolean includeValues) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.KeyPage;
-        }
-    }
+    record ListStoredKeys(Bytes after, int limit, boolean includeValues) implements RpcRequest {}
 
     /**
      * Asks for changes in the partitions that a lane leads. The lane waits for a change or until the poll times out.
      */
-    record PollChanges(ChangePoll poll) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.PolledChanges;
-        }
-    }
+    record PollChanges(ChangePoll poll) implements RpcRequest {}
 
     /** A step of a backup or a restore, for the leader of one partition. */
     record Backup(BackupRequest request) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.BackupPart;
-        }
-
         /** Each step can be repeated, so a lane without memory for the response may reject it. */
         @Override
         public boolean isRead() {
@@ -203,43 +170,18 @@ public sealed interface RpcRequest {
     /** A request of a link between sites, for the leader of one partition. */
     record Feed(FeedRequest request) implements RpcRequest {
         @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.FeedPart;
-        }
-
-        @Override
         public boolean isRead() {
             return request instanceof FeedRequest.Read;
         }
     }
 
     /** Sends an admin command to the active controller. */
-    record RunCommand(AdminCommand command) implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.CommandResult;
-        }
-    }
+    record RunCommand(AdminCommand command) implements RpcRequest {}
 
     /** Asks for the receiver's part of a diagnosis. The receiver needs up to a second to measure it. */
-    record GetFacts() implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Facts;
-        }
-    }
+    record GetFacts() implements RpcRequest {}
 
-    record GetClock() implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Clock;
-        }
-    }
+    record GetClock() implements RpcRequest {}
 
-    record Ping() implements RpcRequest {
-        @Override
-        public boolean isAnsweredBy(RpcResponse response) {
-            return response instanceof RpcResponse.Ok;
-        }
-    }
+    record Ping() implements RpcRequest {}
 }
