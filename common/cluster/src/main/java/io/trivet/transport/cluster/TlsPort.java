@@ -1,15 +1,8 @@
 package io.trivet.transport.cluster;
 
-import java.net.InetAddress;
+import io.trivet.tls.HandshakeLimit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,10 +20,8 @@ final class TlsPort {
     private final ScheduledExecutorService thread;
     private final Duration timeout;
 
-    /** The unfinished handshakes of accepted connections. The oldest comes first. */
-    private final Map<InetAddress, Set<TlsHandshake>> pendingBySender = new LinkedHashMap<>();
-
-    private int pending;
+    /** Each handshake of an accepted connection costs 1. */
+    private final HandshakeLimit<TlsHandshake> limit = new HandshakeLimit<>(MAX_HANDSHAKES, HandshakeLimit.Weight.COST);
 
     TlsPort(String name, TlsCodec.Source codecs, ScheduledExecutorService thread, Duration timeout) {
         this.name = name;
@@ -49,10 +40,9 @@ final class TlsPort {
     /** Waits for the handshake of a connection that this node has accepted. */
     TlsHandshake accept(InetSocketAddress remote, TlsHandshake.Connection connection) {
         TlsHandshake handshake = new TlsHandshake("from " + remote + " to " + name, false, codecs, thread, connection);
-        // Outside the lock, because Hazelcast takes its own locks to close a connection.
-        add(remote.getAddress(), handshake)
-                .ifPresent(evicted -> abort(evicted, "more than " + MAX_HANDSHAKES + " TLS handshakes are unfinished"));
-        handshake.onEnd(() -> remove(remote.getAddress(), handshake));
+        limit.update(handshake, remote.getAddress(), 1)
+                .forEach(evicted -> abort(evicted, "more than " + MAX_HANDSHAKES + " TLS handshakes are unfinished"));
+        handshake.onEnd(() -> limit.remove(handshake));
         onTimeout(handshake, () -> abort(handshake, "its TLS handshake took over " + timeout.toMillis() + " ms"));
         return handshake;
     }
@@ -60,22 +50,6 @@ final class TlsPort {
     private void onTimeout(TlsHandshake handshake, Runnable action) {
         ScheduledFuture<?> timer = thread.schedule(action, timeout.toMillis(), TimeUnit.MILLISECONDS);
         handshake.onEnd(() -> timer.cancel(false));
-    }
-
-    /** Returns the handshake that must make room: the oldest of the busiest sender. So a flood displaces itself. */
-    private synchronized Optional<TlsHandshake> add(InetAddress sender, TlsHandshake handshake) {
-        pendingBySender.computeIfAbsent(sender, first -> new LinkedHashSet<>()).add(handshake);
-        if (++pending <= MAX_HANDSHAKES) {
-            return Optional.empty();
-        }
-        return Collections.max(pendingBySender.values(), Comparator.comparingInt(Set::size)).stream()
-                .findFirst();
-    }
-
-    private synchronized void remove(InetAddress sender, TlsHandshake handshake) {
-        pending--;
-        pendingBySender.get(sender).remove(handshake);
-        pendingBySender.remove(sender, Set.of());
     }
 
     private static void abort(TlsHandshake handshake, String reason) {

@@ -1,14 +1,10 @@
 package io.trivet.http.secure;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.trivet.tls.HandshakeLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -30,7 +26,7 @@ final class PendingHandshakes {
     /** More than one, so that the threads have work while the event loop is busy. */
     private static final int STEPS_PER_THREAD = 4;
 
-    private final long maxBytes;
+    private final HandshakeLimit<HttpsHandshake> memory;
     private final Duration timeout;
     private final int maxRunning;
     private final ThreadPoolExecutor threads;
@@ -38,23 +34,15 @@ final class PendingHandshakes {
     /** Holds at most one step of each open connection. */
     private final Deque<Step> waiting = new ArrayDeque<>();
 
-    private final Map<HttpsHandshake, Usage> usages = new HashMap<>();
     private final AtomicLong failures = new AtomicLong();
-    private long usedBytes;
     private int running;
 
     private record Step(HttpsHandshake handshake, Runnable task) {}
 
-    private record Usage(long bytes, long sinceNanos) {
-        double weight(long nowNanos) {
-            return (double) bytes * (nowNanos - sinceNanos);
-        }
-    }
-
     /** @param loops the number of event loops that divide {@code totalBytes} and half of the cores among them */
     PendingHandshakes(long totalBytes, Duration timeout, int loops) {
         int threadCount = Math.max(1, Runtime.getRuntime().availableProcessors() / 2 / loops);
-        this.maxBytes = totalBytes / loops;
+        this.memory = new HandshakeLimit<>(totalBytes / loops, HandshakeLimit.Weight.COST_TIMES_AGE);
         this.timeout = timeout;
         this.maxRunning = STEPS_PER_THREAD * threadCount;
         this.threads = new ThreadPoolExecutor(
@@ -101,28 +89,14 @@ final class PendingHandshakes {
         }
     }
 
-    /**
-     * Records the memory of a handshake. Above the limit, it ends the handshakes that have held the most for longest.
-     * Rejecting new handshakes instead would let stalled clients lock out all others.
-     */
+    /** Each handshake counts as its own sender, because all clients of a proxy share its address. */
     void resize(HttpsHandshake handshake, long bytes) {
-        long now = System.nanoTime();
-        Usage before = usages.getOrDefault(handshake, new Usage(0, now));
-        usages.put(handshake, new Usage(bytes, before.sinceNanos));
-        usedBytes += bytes - before.bytes;
-        while (usedBytes > maxBytes) {
-            HttpsHandshake heaviest = Collections.max(
-                            usages.entrySet(),
-                            Comparator.comparingDouble(entry -> entry.getValue().weight(now)))
-                    .getKey();
-            remove(heaviest);
-            heaviest.abort("too many handshakes are unfinished");
-        }
+        memory.update(handshake, handshake, bytes).forEach(evicted -> evicted.abort("too many handshakes are unfinished"));
     }
 
     void remove(HttpsHandshake handshake) {
         waiting.removeIf(step -> step.handshake == handshake);
-        Optional.ofNullable(usages.remove(handshake)).ifPresent(usage -> usedBytes -= usage.bytes);
+        memory.remove(handshake);
     }
 
     void recordFailure(String client, String reason) {
