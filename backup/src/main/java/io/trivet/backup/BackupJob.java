@@ -101,7 +101,9 @@ public final class BackupJob {
                     throw failure;
                 }
                 String reason = failure.getMessage().replaceFirst("^Not done: ", "");
-                givenUp += failure.type().equals(FrameReceiver.GIVEN_UP) ? 1 : 0;
+                if (failure.type().equals(FrameReceiver.GIVEN_UP)) {
+                    givenUp++;
+                }
                 if (attempt == ATTEMPTS || givenUp == NODES_THAT_MAY_GIVE_UP) {
                     throw new BackupException(Kind.CLUSTER, "The cluster could not serve the backup. " + reason);
                 }

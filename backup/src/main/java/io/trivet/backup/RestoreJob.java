@@ -127,13 +127,18 @@ public final class RestoreJob {
     }
 
     private StoredBackup verify(BackupSource source) {
-        StoredBackup backup =
-                source.verify(entry -> selectedKeys += entry.key().startsWith(options.prefix()) ? 1 : 0, progress);
+        StoredBackup backup = source.verify(this::countIfSelected, progress);
         if (selectedKeys == 0 && !options.prefix().isEmpty()) {
             throw new BackupException(
                     Kind.NO_KEYS, backup.path() + " has no key that starts with '" + options.prefix() + "'.");
         }
         return backup;
+    }
+
+    private void countIfSelected(BackupEntry entry) {
+        if (entry.key().startsWith(options.prefix())) {
+            selectedKeys++;
+        }
     }
 
     /** Ignores the keys that no restore writes, such as those of an open console. */

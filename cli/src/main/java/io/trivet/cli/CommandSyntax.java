@@ -46,9 +46,10 @@ public final class CommandSyntax {
             String[] nameAndValue = arguments.get(position).split("=", 2);
             OptionSpec option = findOption.apply(nameAndValue[0]);
             allKnown &= option != null;
-            position += option == null || nameAndValue.length > 1
-                    ? 1
-                    : 1 + option.arity().min();
+            position++;
+            if (option != null && nameAndValue.length == 1) {
+                position += option.arity().min();
+            }
         }
         List<String> ordered = new ArrayList<>(arguments);
         if (position < arguments.size() && (allKnown || commands.contains(arguments.get(position)))) {

@@ -82,7 +82,9 @@ final class LockCommand extends ClientCommand {
         // The client reports a loss a fifth of the lease before the next holder can start. Half of that time is
         // left for stopping the processes, and for differences between the workers' clocks.
         Duration maxKillAfter = leaseLength.dividedBy(10);
-        killAfter = killAfter == null ? maxKillAfter : killAfter;
+        if (killAfter == null) {
+killAfter = maxKillAfter;
+}
         if (killAfter.compareTo(maxKillAfter) > 0) {
             throw CliFailure.usage("--kill-after must be at most a tenth of --lease. Otherwise the next holder could"
                     + " start while the command still runs. Use a longer lease.");

@@ -48,7 +48,9 @@ final class WatchKeysCommand extends ClientCommand {
             while (left > 0 && events.hasNext()) {
                 KeyEvent event = events.next();
                 print(event);
-                left -= event.isChange() ? 1 : 0;
+                if (event.isChange()) {
+                    left--;
+                }
             }
         } finally {
             watch.close();

@@ -155,7 +155,9 @@ final class LaneRpcHandler implements RpcHandler {
 
         void record(Bytes key, int size) {
             if (size > KeyState.Content.LARGE_BYTES) {
-                slots = slots.length == 0 ? new long[SLOTS] : slots;
+                if (slots.length == 0) {
+slots = new long[SLOTS];
+}
                 slots[slot(key)] = (long) key.hashCode() << Integer.SIZE | size;
             } else if (size(key) > 0) {
                 slots[slot(key)] = 0;

@@ -53,7 +53,9 @@ final class HeartbeatFilter {
             logRefusal(sender, version);
             return false;
         }
-        olderHeartbeats = version == Release.NO_CLUSTER ? olderHeartbeats : 0;
+        if (version != Release.NO_CLUSTER) {
+olderHeartbeats = 0;
+}
         lastRefused = lastRefused.filter(name -> !name.equals(sender.name()));
         return true;
     }

@@ -114,7 +114,9 @@ final class LocalClient implements AutoCloseable {
                 if (overview.isPresent()) {
                     int before = remaining;
                     remaining = remainingPartitions.applyAsInt(overview.get());
-                    changedNanos = remaining == before ? changedNanos : System.nanoTime();
+                    if (remaining != before) {
+changedNanos = System.nanoTime();
+}
                     bar.update(remaining, overview.get().partitions().secondsLeft().orElse(null));
                 }
                 if (remaining == 0) {

@@ -36,7 +36,9 @@ final class MutantCampaign {
         int all = options.mutants().size();
         for (Mutant mutant : options.mutants()) {
             boolean caught = mutant.scenario().isPresent() ? isCaughtByScenario(mutant) : isCaughtBySeeds(mutant);
-            missed += caught ? 0 : 1;
+            if (!caught) {
+                missed++;
+            }
         }
         boolean clean = options.mutant.isPresent() || isControlClean();
         out.println(all + " mutants, " + (all - missed) + " caught, " + missed + " not caught");

@@ -71,7 +71,9 @@ final class UnsettledKeys {
     Future<Long> settle(int partition, long upTo) {
         boolean valid = partition >= 0 && partition < ClusterMap.MAX_PARTITIONS && upTo <= position;
         if (valid && upTo > settledUpTo(partition)) {
-            settled = partition < settled.length ? settled : Arrays.copyOf(settled, partition + 1);
+            if (partition >= settled.length) {
+settled = Arrays.copyOf(settled, partition + 1);
+}
             settled[partition] = upTo;
             newlySettled.add(partition);
         }

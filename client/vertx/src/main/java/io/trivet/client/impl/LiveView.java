@@ -155,7 +155,12 @@ final class LiveView implements KeyView, WatchLoop.Sink {
         }
         int keys = entries.size();
         for (Update update : updates) {
-            keys += (update.after().isPresent() ? 1 : 0) - (update.before().isPresent() ? 1 : 0);
+            if (update.after().isPresent()) {
+                keys++;
+            }
+            if (update.before().isPresent()) {
+                keys--;
+            }
             bytes +=
                     weight(update.after().orElse(null)) - weight(update.before().orElse(null));
         }

@@ -85,7 +85,9 @@ final class RequestDecoder extends HttpRequestDecoder {
             textBytes -= content.content().readableBytes();
         }
         longestText = Math.max(longestText, textBytes);
-        headBytes = decoded instanceof HttpMessage ? textBytes : headBytes;
+        if (decoded instanceof HttpMessage) {
+headBytes = textBytes;
+}
         textBytes = 0;
         boolean broken = decoded.decoderResult().isFailure();
         if (broken || decoded instanceof LastHttpContent) {

@@ -155,7 +155,11 @@ public final class PrefixEndpoints {
                     && started.size() < KEYS_AT_A_TIME
                     && started.size() * deletions < ALL_KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
-                started.add(action.apply(listed.remove()).onSuccess(counts -> counted += counts ? 1 : 0));
+                started.add(action.apply(listed.remove()).onSuccess(counts -> {
+if (counts) {
+counted++;
+}
+}));
                 visited++;
             }
             return Future.join(started).mapEmpty();

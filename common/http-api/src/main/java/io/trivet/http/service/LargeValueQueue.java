@@ -19,6 +19,8 @@ final class LargeValueQueue {
     private static final long MIN_STUCK_MILLIS = 1_000;
 
     private static final int STUCK_FACTOR = 4;
+    private static final long MAX_SAMPLE_MILLIS = 2 * MIN_STUCK_MILLIS;
+    private static final int SAMPLES = 4;
 
     /** A higher average duration means that the workers are busy, and halves the window. */
     private static final long SLOW_MILLIS = 250;
@@ -91,9 +93,10 @@ final class LargeValueQueue {
         return work.andThen(done -> {
             long took = scheduler.nowMillis() - startedAt;
             // A transfer that ran into its deadline says nothing about the speed of the others.
-            averageMillis += took < (deadline - startedAt) * 9 / 10
-                    ? (Math.min(took, 2 * MIN_STUCK_MILLIS) - averageMillis) / 4
-                    : 0;
+            boolean ranIntoDeadline = took >= (deadline - startedAt) * 9 / 10;
+            if (!ranIntoDeadline) {
+                averageMillis += (Math.min(took, MAX_SAMPLE_MILLIS) - averageMillis) / SAMPLES;
+            }
             released.tryComplete();
         });
     }

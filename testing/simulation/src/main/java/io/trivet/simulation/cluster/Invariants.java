@@ -276,7 +276,9 @@ public final class Invariants {
         Map<Integer, Ballot> promised = promises.getOrDefault(partition, Map.of());
         for (int worker : before.getValue().replicas().toArray()) {
             boolean sealed = promised.getOrDefault(worker, Ballot.NONE).epoch() > before.getKey();
-            open = sealed ? open : open.with(worker);
+            if (!sealed) {
+open = open.with(worker);
+}
         }
         if (Quorum.of(before.getValue()).verdict(open, WorkerSet.empty()) == Quorum.Verdict.WON) {
             report("invariant 4: " + ballot + " leads p" + partition + " with config " + config + ", while " + open

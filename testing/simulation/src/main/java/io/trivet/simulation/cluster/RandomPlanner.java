@@ -121,8 +121,12 @@ final class RandomPlanner {
                     .toArray();
             boolean out = target.size() > 3 || !random.oneIn(8);
             boolean in = others.length > 0 && (target.size() < 3 || !random.oneIn(8));
-            target = out && target.size() > 1 ? target.without(prefer(target.toArray(), false)) : target;
-            target = in ? target.with(prefer(others, true)) : target;
+            if (out && target.size() > 1) {
+target = target.without(prefer(target.toArray(), false));
+}
+            if (in) {
+target = target.with(prefer(others, true));
+}
         }
         return target.equals(config.voters()) || target.size() < 3 ? Optional.empty() : Optional.of(target);
     }

@@ -151,7 +151,9 @@ final class SharedRowCheck {
                     .filter(version -> !row.versions().contains(version) && !mayBeRemoved(key, version))
                     .forEach(version -> run.report("key " + key + ": " + version + " was lost at " + site));
         }
-        run.world().counters().conflicts += row.versions().size() > 1 ? 1 : 0;
+        if (row.versions().size() > 1) {
+            run.world().counters().conflicts++;
+        }
         if (before.stored.filter(SharedRowCheck::isUnsharedTombstone).isPresent()) {
             before.deletedUnshared = before.deletedUnshared.merge(row.clock());
         }

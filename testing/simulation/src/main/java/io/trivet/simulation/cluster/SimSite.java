@@ -118,7 +118,9 @@ final class SimSite {
                     .deliver(() -> store(new SiteRecords(gateway.gateway()::submit), newest)
                             .onSuccess(stored -> {
                                 cluster.trace().add(() -> "has stored " + newest);
-                                plan = newest.version() > plan.version() ? newest : plan;
+                                if (newest.version() > plan.version()) {
+plan = newest;
+}
                             }));
         }
     }

@@ -166,8 +166,12 @@ final class SimTransactionClient {
         } else if (result instanceof TransactionOutcome.Decided decided) {
             sent.onDecided(decided, cluster.nowMicros());
             decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
-            cluster.counters().committed += decided.verdict().isCommitted() ? 1 : 0;
-            cluster.counters().replayed += decided.replayed() ? 1 : 0;
+            if (decided.verdict().isCommitted()) {
+                cluster.counters().committed++;
+            }
+            if (decided.replayed()) {
+                cluster.counters().replayed++;
+            }
             end();
         } else if (!(result instanceof TransactionOutcome.Undecided undecided)) {
             cluster.invariants().report("a retry was taken for another transaction: " + sent.request);

@@ -116,7 +116,9 @@ final class SimWatchClient {
         if (event instanceof WatchEvent.Changed changed) {
             changed.changes().forEach(this::onChange);
         } else if (event instanceof WatchEvent.Ready ready) {
-            cluster.counters().resumed += ready.resumed() ? 1 : 0;
+            if (ready.resumed()) {
+                cluster.counters().resumed++;
+            }
             onCursor(ready.id(), !ready.resumed());
         } else if (event instanceof WatchEvent.Reset reset) {
             cluster.counters().resets++;

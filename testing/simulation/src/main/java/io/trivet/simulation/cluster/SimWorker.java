@@ -34,7 +34,9 @@ final class SimWorker {
         database.onCommit((write, result) -> {
             cluster.trace().add(() -> this + " commits " + SimulationListener.describeCommit(write, result));
             cluster.digest().addCommit(number, write, result);
-            cluster.counters().wipes += write.clearRows() ? 1 : 0;
+            if (write.clearRows()) {
+                cluster.counters().wipes++;
+            }
             cluster.invariants().onCommit(number, write, result);
         });
         database.onSettle(partition -> cluster.invariants().onSettled(number, partition, database.rows()));

@@ -102,7 +102,9 @@ final class UpgradeWorkload {
 
     /** A worker that has only just learned the new version must already shut out the previous release. */
     private void rollBackTooLate() {
-        cluster.counters().upgrades += cluster.invariants().isUpgradeFinalized() ? 1 : 0;
+        if (cluster.invariants().isUpgradeFinalized()) {
+            cluster.counters().upgrades++;
+        }
         install(random.pick(cluster.workers()), PREVIOUS);
         install(random.pick(cluster.controllers()), PREVIOUS);
         cluster.time().schedule(MAX_STEP_MILLIS, this::nextStep);

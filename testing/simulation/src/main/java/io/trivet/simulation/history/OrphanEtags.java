@@ -92,7 +92,9 @@ final class OrphanEtags {
     int unassigned(int value) {
         int count = 0;
         for (int etag : byValue.getOrDefault(value, List.of())) {
-            count += assigned[etag] ? 0 : 1;
+            if (!assigned[etag]) {
+                count++;
+            }
         }
         return count;
     }

@@ -28,10 +28,14 @@ final class SearchPosition {
         orphans = new OrphanEtags(history);
         used = new int[history.groups.size()];
         for (IndexedCall op : history.answered) {
-            resets += isReset(op) ? 1 : 0;
+            if (isReset(op)) {
+                resets++;
+            }
         }
         for (List<IndexedCall> group : history.groups) {
-            resets += isReset(group.get(0)) ? group.size() : 0;
+            if (isReset(group.get(0))) {
+                resets += group.size();
+            }
         }
     }
 
@@ -77,7 +81,9 @@ final class SearchPosition {
     int unseenInRow() {
         int count = 0;
         for (int i = trail.size() - 1; i >= 0 && !trail.get(i).move().isAnswered(); i--) {
-            count += trail.get(i).move().cost() > 0 ? 1 : 0;
+            if (trail.get(i).move().cost() > 0) {
+                count++;
+            }
         }
         return count;
     }
@@ -115,7 +121,9 @@ final class SearchPosition {
     }
 
     private void place(IndexedCall op, int by) {
-        resets -= isReset(op) ? by : 0;
+        if (isReset(op)) {
+            resets -= by;
+        }
         if (op.call().isUnknown()) {
             used[history.group(op)] += by;
         } else if (by > 0) {

@@ -82,7 +82,9 @@ public final class StrictSerializability {
         if (visited.size() > MAX_STATES || !visited.add(from)) {
             return false;
         }
-        furthest = from.placed.cardinality() > furthest.placed.cardinality() ? from : furthest;
+        if (from.placed.cardinality() > furthest.placed.cardinality()) {
+furthest = from;
+}
         List<Position> moves = new ArrayList<>();
         for (int index : candidates(from)) {
             BitSet placed = (BitSet) from.placed.clone();
