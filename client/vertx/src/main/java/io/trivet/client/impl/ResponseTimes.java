@@ -6,6 +6,8 @@ import java.util.concurrent.ThreadLocalRandom;
 final class ResponseTimes {
     static final long MAX_BACKOFF_MILLIS = 1_000;
 
+    private static final long FIRST_BACKOFF_MILLIS = 20;
+    private static final int MAX_BACKOFF_DOUBLINGS = 10;
     private static final long ORIGIN = System.nanoTime();
     private static final long MIN_PATIENCE_MILLIS = 120;
     private static final long MAX_PATIENCE_MILLIS = 2_000;
@@ -27,7 +29,8 @@ final class ResponseTimes {
     }
 
     static long backoffMillis(int failures, long maxMillis) {
-        long limit = Math.min(maxMillis, 20L << Math.min(failures, 10));
+        int doublings = Math.min(failures, MAX_BACKOFF_DOUBLINGS);
+        long limit = Math.min(maxMillis, FIRST_BACKOFF_MILLIS << doublings);
         return ThreadLocalRandom.current().nextLong(limit / 2, limit);
     }
 

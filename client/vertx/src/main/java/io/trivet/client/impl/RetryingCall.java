@@ -19,6 +19,7 @@ import java.util.concurrent.CancellationException;
 final class RetryingCall<T> {
     private static final int MAX_OPEN_ATTEMPTS = 3;
     private static final int IMMEDIATE_RETRIES = 2;
+    private static final int MAX_DOUBLINGS = 2;
     private static final long MIN_NODE_TIMEOUT_MILLIS = 100;
     private static final long MAX_NODE_TIMEOUT_MILLIS = 20_000;
     private static final long MAX_CHECK_PAUSE_MILLIS = 1_000;
@@ -107,7 +108,9 @@ final class RetryingCall<T> {
         }
         if (client.options().isLoadBalancer()) {
             // A probe would reach any node. Only another connection can get past a paused node.
-            boolean late = now - Math.max(attempt.startedAt, waitUntil) >= patience << Math.min(open.size(), 2);
+            long waitedMillis = now - Math.max(attempt.startedAt, waitUntil);
+            int doublings = Math.min(open.size(), MAX_DOUBLINGS);
+            boolean late = waitedMillis >= patience << doublings;
             if (late
                     && request.kind != NodeRequest.Kind.SLOW
                     && !attempt.node.poolFor(request).isExhausted()) {
@@ -303,9 +306,8 @@ final class RetryingCall<T> {
     /** A node gets only part of the time, because it may be cut off from a cluster that works. */
     private long nodeTimeoutMillis(RemoteNode node, long leftMillis) {
         long share = request.kind == NodeRequest.Kind.SLOW ? leftMillis * 2 / 3 : 10 * node.patienceMillis() * attempts;
-        return Math.max(
-                MIN_NODE_TIMEOUT_MILLIS,
-                Math.min(Math.min(share, MAX_NODE_TIMEOUT_MILLIS), leftMillis - RESPONSE_MILLIS));
+        long longest = Math.min(MAX_NODE_TIMEOUT_MILLIS, leftMillis - RESPONSE_MILLIS);
+        return Math.max(MIN_NODE_TIMEOUT_MILLIS, Math.min(share, longest));
     }
 
     /** One send of the request to a node. */

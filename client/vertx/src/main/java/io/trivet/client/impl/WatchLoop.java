@@ -30,6 +30,9 @@ import java.util.function.Function;
  */
 final class WatchLoop {
     private static final long PATIENCE_MILLIS = 3 * WatchConnection.HEARTBEAT_MILLIS;
+    private static final int MAX_PATIENCE_DOUBLINGS = 2;
+    private static final long FIRST_RETRY_MILLIS = 50;
+    private static final int MAX_RETRY_DOUBLINGS = 6;
     private static final long MAX_RETRY_MILLIS = 2_000;
     /** A stream resumes at the event that broke it, so one unreadable event can break every further stream. */
     private static final int MAX_UNREADABLE_STREAMS = 3;
@@ -154,11 +157,12 @@ final class WatchLoop {
         }
         node = client.nodes().choose(null, attempts.nodes());
         // Patience grows, so that a slow network or a slow TLS handshake cannot prevent every connection.
+        int doublings = Math.min(failures / 2, MAX_PATIENCE_DOUBLINGS);
         connection = new WatchConnection(
                 client,
                 node,
                 new RequestUri(uri).with("since", lastId).toString(),
-                PATIENCE_MILLIS << Math.min(failures / 2, 2));
+                PATIENCE_MILLIS << doublings);
         step();
     }
 
@@ -267,7 +271,8 @@ final class WatchLoop {
             log(Level.DEBUG, "was interrupted at " + node.url(), cause);
             Future<Void> reported = ready ? sink.onInterrupted(cause) : Future.succeededFuture();
             ready = false;
-            long delay = Math.min(MAX_RETRY_MILLIS, 50L << Math.min(failures++, 6));
+            int doublings = Math.min(failures++, MAX_RETRY_DOUBLINGS);
+            long delay = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << doublings);
             reported.onComplete(
                     taken -> client.context()
                             .setTimer(ThreadLocalRandom.current().nextLong(delay / 2, delay), id -> connect()),

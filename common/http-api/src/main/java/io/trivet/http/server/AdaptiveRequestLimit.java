@@ -59,12 +59,14 @@ final class AdaptiveRequestLimit {
     void record(int leader, long millis, int running) {
         averageMillis += (millis - averageMillis) / SAMPLES;
         double before = fastestByLeader.getOrDefault(leader, MAX_DISTANCE_MILLIS);
-        double fastest = Math.min(millis, Math.min(MAX_DISTANCE_MILLIS, before + FORGETTING_MILLIS / current()));
+        double remembered = Math.min(MAX_DISTANCE_MILLIS, before + FORGETTING_MILLIS / current());
+        double fastest = Math.min(millis, remembered);
         fastestByLeader.put(leader, fastest);
         if (millis - fastest > SLOW_MILLIS) {
             limit = Math.max(min, limit - 1);
         } else if (millis - fastest < FAST_MILLIS) {
-            limit = Math.min(Math.min(max, limit + GROWTH), Math.max(IDLE_LIMIT, 2 * running));
+            int justifiedByLoad = Math.max(IDLE_LIMIT, 2 * running);
+            limit = Math.min(limit + GROWTH, Math.min(max, justifiedByLoad));
         }
     }
 }

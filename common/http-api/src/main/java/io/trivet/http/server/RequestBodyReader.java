@@ -95,9 +95,10 @@ final class RequestBodyReader {
             throw BodyFraming.tooLarge(limit);
         }
         if (size + more > bytes.length) {
+            int needed = Math.max(MIN_BUFFER_BYTES, size + more);
             // An announced length is reserved in one step. Otherwise many uploads would each get half and all fail.
             int room = chunked || size + more <= MIN_BUFFER_BYTES
-                    ? Math.min(maxLength, Math.max(Math.max(MIN_BUFFER_BYTES, size + more), 2 * size))
+                    ? Math.min(maxLength, Math.max(needed, 2 * size))
                     : maxLength;
             if (room > KeyState.Content.LARGE_BYTES && !connection.userMayHold(room - bytes.length)) {
                 throw memory.overloaded();
