@@ -18,9 +18,9 @@ class LongPollEndpointTest {
     /** Admits one request at a time, which shows that long polls take no slot. */
     private static final HttpTestServer SERVER = new HttpTestServer(
             new HttpApiSettings(
-                    HttpApiSettings.Sizes.DEFAULTS,
+                    HttpApiSettings.DEFAULTS.sizes(),
                     new Capacity(1, 64 << 20, 100),
-                    HttpApiSettings.Timeouts.DEFAULTS,
+                    HttpApiSettings.DEFAULTS.timeouts(),
                     HttpApiSettings.Access.DEFAULTS),
             WatchSettings.DEFAULTS);
 

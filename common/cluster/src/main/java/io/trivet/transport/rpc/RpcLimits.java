@@ -18,8 +18,15 @@ public record RpcLimits(
         int maxActiveRequests,
         Intervals intervals) {
 
-    public static final RpcLimits DEFAULT =
-            new RpcLimits(100_000, 20_000, 4 << 20, 1_024, 50_000, new Intervals(1, 50));
+    private static final int PENDING = 100_000;
+    private static final int PENDING_PER_ADDRESS = 20_000;
+    private static final long PENDING_BYTES = 4 << 20;
+    private static final int ADDRESSES = 1_024;
+    private static final int ACTIVE_REQUESTS = 50_000;
+    private static final long LINGER_MILLIS = 1;
+    private static final long TIMEOUT_CHECK_MILLIS = 50;
+
+    public static final RpcLimits DEFAULT = new RpcLimits(PENDING, PENDING_PER_ADDRESS, PENDING_BYTES, ADDRESSES, ACTIVE_REQUESTS, new Intervals(LINGER_MILLIS, TIMEOUT_CHECK_MILLIS));
 
     /**
      * @param lingerMillis how long messages may wait for more while an earlier request is unanswered

@@ -21,6 +21,11 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
     /** The TLS state of an idle connection takes up to a quarter of this, outside the memory budget. */
     private static final int HEAP_PER_TLS_CONNECTION = 64 << 10;
 
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final int LINE_BYTES = 16 << 10;
+    private static final int HEADER_BYTES = 16 << 10;
+    private static final long LINGER_MILLIS = 2_000;
+
     private static final SettingType<Long> VALUE_SIZE =
             SettingType.SIZE.where(size -> size > 0 && size <= 2 << 20, "a size from 1B to 2MiB");
     private static final SettingType<Long> BATCH_SIZE =
@@ -104,7 +109,9 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             List.of(SIZES_FIT, BATCH_FITS_HEAP));
 
     public static final HttpApiSettings DEFAULTS =
-            new HttpApiSettings(Sizes.DEFAULTS, Capacity.DEFAULTS, Timeouts.DEFAULTS, Access.DEFAULTS);
+            new HttpApiSettings(new Sizes(MAX_VALUE_SIZE.requireDefault().intValue(), MAX_BATCH_SIZE.requireDefault().intValue(), PAGE_BYTES, LINE_BYTES, HEADER_BYTES),
+new Capacity(MAX_REQUESTS.requireDefault(), MAX_REQUEST_BYTES.requireDefault(), MAX_CONNECTIONS.requireDefault()),
+new Timeouts(REQUEST_TIMEOUT.requireDefault().toMillis(), CONTENT_TIMEOUT.requireDefault().toMillis(), LINGER_MILLIS, IDLE_TIMEOUT.requireDefault().toMillis()), Access.DEFAULTS);
 
     /**
      * Size limits in bytes.
@@ -114,8 +121,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param line limits the request line
      */
     public record Sizes(int value, int batch, int page, int line, int headers) {
-        public static final Sizes DEFAULTS = new Sizes(1 << 20, 8 << 20, 1 << 20, 16 << 10, 16 << 10);
-
         public Sizes {
             Check.that(value > 0 && batch > 0 && page > 0 && line > 0 && headers > 0, "sizes must be positive");
         }
@@ -128,8 +133,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param bytes counts request and response bodies
      */
     public record Capacity(int requests, long bytes, int connections, int connectionsPerAddress) {
-        public static final Capacity DEFAULTS = new Capacity(4_096, 64L << 20, 4_096);
-
         public Capacity {
             Check.that(
                     requests > 0 && bytes > 0 && connections > 0 && connectionsPerAddress > 0,
@@ -154,8 +157,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param lingerMillis for discarding the body of a rejected request, so that the client can read the error
      */
     public record Timeouts(long requestMillis, long bodyMillis, long lingerMillis, long idleMillis) {
-        public static final Timeouts DEFAULTS = new Timeouts(5_000, 30_000, 2_000, 60_000);
-
         public Timeouts {
             Check.that(
                     requestMillis > 0 && bodyMillis > 0 && lingerMillis > 0 && idleMillis > 0,
@@ -203,9 +204,9 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         Sizes sizes = new Sizes(
                 configuration.get(MAX_VALUE_SIZE).intValue(),
                 configuration.get(MAX_BATCH_SIZE).intValue(),
-                Sizes.DEFAULTS.page(),
-                Sizes.DEFAULTS.line(),
-                Sizes.DEFAULTS.headers());
+                PAGE_BYTES,
+                LINE_BYTES,
+                HEADER_BYTES);
         long fitInHeap =
                 http.https().isPresent() ? Runtime.getRuntime().maxMemory() / HEAP_PER_TLS_CONNECTION : Long.MAX_VALUE;
         Capacity capacity = new Capacity(configuration.get(MAX_REQUESTS), configuration.get(MAX_REQUEST_BYTES), (int)
@@ -217,7 +218,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         Timeouts timeouts = new Timeouts(
                 configuration.get(REQUEST_TIMEOUT).toMillis(),
                 configuration.get(CONTENT_TIMEOUT).toMillis(),
-                Timeouts.DEFAULTS.lingerMillis(),
+                LINGER_MILLIS,
                 configuration.get(IDLE_TIMEOUT).toMillis());
         return new HttpApiSettings(
                 sizes, capacity, timeouts, Access.of(http, AuthSettings.read(configuration), nodeCertificateName));

@@ -9,8 +9,6 @@ import java.util.List;
 
 /** The limits for watch streams and long polls. */
 public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMillis) {
-    public static final WatchSettings DEFAULTS = new WatchSettings(2_000, 1 << 20, 10_000);
-
     private static final Setting<Integer> MAX_WATCHERS = Setting.of(
             "MAX_WATCHERS",
             SettingType.integer(1, 1_000_000),
@@ -30,6 +28,8 @@ public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMil
 
     public static final SettingGroup GROUP =
             new SettingGroup("Watching", List.of(MAX_WATCHERS, WATCH_BACKLOG, WATCH_HEARTBEAT), List.of());
+
+    public static final WatchSettings DEFAULTS = new WatchSettings(MAX_WATCHERS.requireDefault(), WATCH_BACKLOG.requireDefault().intValue(), WATCH_HEARTBEAT.requireDefault().toMillis());
 
     public static WatchSettings read(Configuration configuration) {
         return new WatchSettings(
