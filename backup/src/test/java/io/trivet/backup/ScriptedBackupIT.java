@@ -124,7 +124,8 @@ class ScriptedBackupIT implements ProgressListener {
         Files.writeString(directory.resolve("trivet-20270102T000000Z.backup"), "text");
         BackupLocation folder = BackupLocation.parse(directory.toString(), Map.of());
         RestoreJob job = new RestoreJob(vertx, client, new RestoreOptions("", List.of(), Existing.FAIL, false), this);
-        String message = assertThrows(BackupException.class, () -> job.run(folder)).getMessage();
+        String message =
+                assertThrows(BackupException.class, () -> job.run(folder)).getMessage();
         assertTrue(message.endsWith("01T000000Z.backup is the newest intact backup. No key was changed."), message);
     }
 

@@ -83,8 +83,8 @@ final class LockCommand extends ClientCommand {
         // left for stopping the processes, and for differences between the workers' clocks.
         Duration maxKillAfter = leaseLength.dividedBy(10);
         if (killAfter == null) {
-killAfter = maxKillAfter;
-}
+            killAfter = maxKillAfter;
+        }
         if (killAfter.compareTo(maxKillAfter) > 0) {
             throw CliFailure.usage("--kill-after must be at most a tenth of --lease. Otherwise the next holder could"
                     + " start while the command still runs. Use a longer lease.");

@@ -43,7 +43,8 @@ abstract class MovingCommand extends ClientCommand {
         try (MoveProgressBar bar = new MoveProgressBar("Moved", streams.errorWriter(), streams.errorIsTerminal())) {
             do {
                 Optional<JsonObject> json = fetchCluster(bar);
-                ClusterStatus cluster = json.map(JsonObject::getMap).map(ClusterStatus::of).orElse(null);
+                ClusterStatus cluster =
+                        json.map(JsonObject::getMap).map(ClusterStatus::of).orElse(null);
                 if (cluster != null && cluster.mapVersion() >= mapVersion) {
                     int remaining = remaining(cluster);
                     if (remaining == 0) {

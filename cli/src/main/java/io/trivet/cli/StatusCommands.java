@@ -61,9 +61,12 @@ final class StatusCommands {
                     .row("Moves", partitions.moving() + " running, " + partitions.waiting() + " waiting")
                     .row("Cluster id", cluster.id());
             if (unavailable == 0) {
-                SitesCommand.tryStatus(client).flatMap(SitesCommand::summary).ifPresent(line -> table.row("Sites", line));
+                SitesCommand.tryStatus(client)
+                        .flatMap(SitesCommand::summary)
+                        .ifPresent(line -> table.row("Sites", line));
             }
-            List<Node> notServing = cluster.nodes().stream().filter(node -> !node.isServing()).toList();
+            List<Node> notServing =
+                    cluster.nodes().stream().filter(node -> !node.isServing()).toList();
             notServing.forEach(node -> table.row("Node " + node.name(), describe(node, cluster)));
             if (unavailable > 0 || degraded || !notServing.isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
@@ -73,9 +76,12 @@ final class StatusCommands {
 
         /** The cluster counts a replica as missing only after a delay. A starting worker shows no replicas. */
         private static boolean allReplicasServe(ClusterStatus cluster) {
-            int listed = cluster.nodes().stream().mapToInt(node -> node.storage().replicas()).sum();
+            int listed = cluster.nodes().stream()
+                    .mapToInt(node -> node.storage().replicas())
+                    .sum();
             return listed >= cluster.partitions().count() * cluster.replicas()
-                    && cluster.nodes().stream().allMatch(node -> node.isServing() || node.storage().replicas() == 0);
+                    && cluster.nodes().stream()
+                            .allMatch(node -> node.isServing() || node.storage().replicas() == 0);
         }
 
         private static String state(Node node) {
@@ -99,7 +105,8 @@ final class StatusCommands {
         }
 
         private static String describe(Node node, ClusterStatus cluster) {
-            boolean replaced = node.storage().number() >= 0 && !node.equals(cluster.worker(node.name()).orElse(node));
+            boolean replaced = node.storage().number() >= 0
+                    && !node.equals(cluster.worker(node.name()).orElse(node));
             return switch (state(node)) {
                 case "left" -> "has left, and waits for its restart";
                 case NO_DATABASE -> "cannot use its database: " + node.storage().database();

@@ -24,7 +24,9 @@ final class UpgradeCommand extends ClientCommand {
         }
         ClusterStatus cluster = client.admin().status().await();
         AlignedTable table = new AlignedTable().row("NAME", "STATUS", "RELEASE", "CLUSTER VERSIONS");
-        cluster.nodes().forEach(node -> table.row(node.name(), node.status(), node.versions().release(), range(node.versions())));
+        cluster.nodes()
+                .forEach(node ->
+                        table.row(node.name(), node.status(), node.versions().release(), range(node.versions())));
         table.print(streams);
         streams.printFields();
         streams.printFields("The cluster has version " + cluster.upgrade().clusterVersion() + ".");

@@ -30,7 +30,8 @@ final class WorkerCommands {
         @Override
         int remaining(ClusterStatus cluster) {
             return cluster.nodes().stream()
-                    .filter(node -> worker.equals(node.name()) || worker.equals("" + node.storage().number()))
+                    .filter(node -> worker.equals(node.name())
+                            || worker.equals("" + node.storage().number()))
                     .map(ClusterStatus.Node::storage)
                     .mapToInt(storage -> Math.max(storage.replicas(), storage.mapVoter() ? 1 : 0))
                     .max()

@@ -156,8 +156,8 @@ final class LaneRpcHandler implements RpcHandler {
         void record(Bytes key, int size) {
             if (size > KeyState.Content.LARGE_BYTES) {
                 if (slots.length == 0) {
-slots = new long[SLOTS];
-}
+                    slots = new long[SLOTS];
+                }
                 slots[slot(key)] = (long) key.hashCode() << Integer.SIZE | size;
             } else if (size(key) > 0) {
                 slots[slot(key)] = 0;

@@ -105,7 +105,14 @@ public record ClusterStatus(
         boolean hasLeft = node.find("leaving", Boolean.class).orElse(storage.database.equals("shutting down"));
         boolean isWorker = node.text("role").equals("worker");
         return new Node(
-                node.text("name"), isWorker, node.text("status"), hasLeft, node.text("url"), node.text("zone"), versions, storage);
+                node.text("name"),
+                isWorker,
+                node.text("status"),
+                hasLeft,
+                node.text("url"),
+                node.text("zone"),
+                versions,
+                storage);
     }
 
     /** Returns the nodes that are workers. A name occurs twice after a worker has got an empty database. */

@@ -44,7 +44,8 @@ class LaterReleaseTest extends ScriptedClientFixture {
                 {"later": {}, "map_version": 5000000000, "progress": {"later": 1, "done_per_second": 2}, "nodes": [
                  {"name": "a", "role": "later", "status": "UP", "later": []},
                  {"name": "b", "role": "worker", "status": "LATER", "database": "ok", "membership": "later"}]}""";
-        ClusterStatus status = clientOf(node(ScriptedNode.status(200, json))).admin().status().await();
+        ClusterStatus status =
+                clientOf(node(ScriptedNode.status(200, json))).admin().status().await();
         assertEquals(5_000_000_000L, status.mapVersion());
         assertEquals(2, status.partitions().movesPerSecond());
         assertEquals(status.nodes().subList(1, 2), status.workers());

@@ -54,8 +54,8 @@ final class HeartbeatFilter {
             return false;
         }
         if (version != Release.NO_CLUSTER) {
-olderHeartbeats = 0;
-}
+            olderHeartbeats = 0;
+        }
         lastRefused = lastRefused.filter(name -> !name.equals(sender.name()));
         return true;
     }

@@ -74,7 +74,8 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
         Node node = new Node(
                 "w" + (number + 1), OptionalInt.of(number), "http://127.0.0.1:" + (8001 + number), "z", Release.OWN);
         NodeHealth health = isDown ? NodeHealth.DOWN : NodeHealth.UP;
-        Stats stats = new Stats(isDown || lacksDatabase ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
+        Stats stats =
+                new Stats(isDown || lacksDatabase ? "PostgreSQL is away" : "ok", 900, 10 + number, 512, 1, 2, 2, 0);
         return new NodeStatus(node, Role.WORKER, health, isDown ? 9_000 : 40, stats);
     }
 
@@ -102,7 +103,9 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
     public List<NodeStatus> nodes() {
         return Stream.concat(
                         duplicateName ? Stream.of(controller(), duplicateName()) : Stream.of(controller()),
-                        IntStream.range(0, 4).mapToObj(number -> worker(number, down.contains(number), withoutDatabase.contains(number))))
+                        IntStream.range(0, 4)
+                                .mapToObj(number ->
+                                        worker(number, down.contains(number), withoutDatabase.contains(number))))
                 .toList();
     }
 

@@ -44,7 +44,8 @@ public final class HandshakeLimit<H> {
         charge(sender, cost - before.cost);
         List<H> evicted = new ArrayList<>();
         while (totalCost > maxCost) {
-            H heaviest = Collections.max(usages.entrySet(), Comparator.comparingDouble(each -> weigh(each.getValue(), now)))
+            H heaviest = Collections.max(
+                            usages.entrySet(), Comparator.comparingDouble(each -> weigh(each.getValue(), now)))
                     .getKey();
             remove(heaviest);
             evicted.add(heaviest);

@@ -141,7 +141,9 @@ final class AddWorkerCommands {
                         + " Nothing was changed. Use 'add' and then 'remove " + name + "' instead.");
             }
             for (ClusterStatus.Node other : overview.workers()) {
-                if (!other.name().equals(name) && !other.storage().membership().equals("removed") && !other.isServing()) {
+                if (!other.name().equals(name)
+                        && !other.storage().membership().equals("removed")
+                        && !other.isServing()) {
                     throw new UserError("Cannot replace " + name + " while " + other.name() + " is not healthy ("
                             + other.status() + "): the two may hold the only replicas of a key."
                             + " Nothing was changed. Start or remove " + other.name() + ", then try again.");
@@ -152,7 +154,9 @@ final class AddWorkerCommands {
             client.awaitMoves(
                     context,
                     "Replicating:",
-                    now -> now.partitions().moving() + now.partitions().unavailable() + (isUp ? now.partitions().underReplicated() : 0),
+                    now -> now.partitions().moving()
+                            + now.partitions().unavailable()
+                            + (isUp ? now.partitions().underReplicated() : 0),
                     name + " was not replaced, because some partitions still lack replicas. Try again later.");
         }
 
@@ -185,7 +189,7 @@ final class AddWorkerCommands {
         private static boolean hasRejoined(ClusterStatus overview, String name, int oldNumber) {
             return overview.worker(name)
                     .map(ClusterStatus.Node::storage)
-.filter(now -> now.number() > oldNumber && (now.replicas() > 0 || now.mapVoter()))
+                    .filter(now -> now.number() > oldNumber && (now.replicas() > 0 || now.mapVoter()))
                     .isPresent();
         }
     }

@@ -90,8 +90,7 @@ final class LocalClient implements AutoCloseable {
 
     ClusterStatus overview() {
         // If no node answers at once, the client retries, and explains its failure.
-        return tryOverview()
-                .orElseGet(() -> call(trivet -> trivet.admin().status()));
+        return tryOverview().orElseGet(() -> call(trivet -> trivet.admin().status()));
     }
 
     /**
@@ -100,10 +99,7 @@ final class LocalClient implements AutoCloseable {
      * @param unfinished the error to report if progress stalls or the user presses Ctrl-C
      */
     void awaitMoves(
-            CommandContext context,
-            String label,
-            ToIntFunction<ClusterStatus> remainingPartitions,
-            String unfinished) {
+            CommandContext context, String label, ToIntFunction<ClusterStatus> remainingPartitions, String unfinished) {
         Terminal terminal = context.terminal();
         int remaining = Integer.MAX_VALUE;
         long changedNanos = System.nanoTime();
@@ -115,9 +111,10 @@ final class LocalClient implements AutoCloseable {
                     int before = remaining;
                     remaining = remainingPartitions.applyAsInt(overview.get());
                     if (remaining != before) {
-changedNanos = System.nanoTime();
-}
-                    bar.update(remaining, overview.get().partitions().secondsLeft().orElse(null));
+                        changedNanos = System.nanoTime();
+                    }
+                    bar.update(
+                            remaining, overview.get().partitions().secondsLeft().orElse(null));
                 }
                 if (remaining == 0) {
                     return;

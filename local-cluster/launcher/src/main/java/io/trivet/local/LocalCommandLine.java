@@ -146,7 +146,8 @@ final class LocalCommandLine {
                 return word + " is only valid with '" + option.get().command().name() + "'.";
             }
         }
-        if (wrong instanceof MissingParameterException missing && missing.getMissing().get(0).isPositional()) {
+        if (wrong instanceof MissingParameterException missing
+                && missing.getMissing().get(0).isPositional()) {
             ArgSpec parameter = missing.getMissing().get(0);
             boolean isStart = command.getCommand() instanceof ProcessCommands.Start;
             return "'" + command.getCommandName() + "' needs a " + parameter.paramLabel() + ". "

@@ -128,12 +128,13 @@ record NodeProcess(
 
     private static String describeFailedChecks(int status, String body) {
         try {
-            return new JsonObject(body).getJsonArray("checks", JsonArray.of()).stream()
-                    .map(JsonObject.class::cast)
-                    .filter(check -> !"UP".equals(check.getString("status")))
-                    .map(check -> check.getString("name") + ": " + check.getString("text", "failed"))
-                    .reduce((first, second) -> first + "; " + second)
-                    .orElse("HTTP " + status + ": " + body);
+            return new JsonObject(body)
+                    .getJsonArray("checks", JsonArray.of()).stream()
+                            .map(JsonObject.class::cast)
+                            .filter(check -> !"UP".equals(check.getString("status")))
+                            .map(check -> check.getString("name") + ": " + check.getString("text", "failed"))
+                            .reduce((first, second) -> first + "; " + second)
+                            .orElse("HTTP " + status + ": " + body);
         } catch (DecodeException | ClassCastException notAReport) {
             return "HTTP " + status + ": " + body;
         }

@@ -62,7 +62,9 @@ final class RemoveWorkersCommand extends LocalCommand {
                 // An older cluster map cannot show the work of the drain yet.
                 overview -> Math.max(
                         overview.mapVersion() < mapVersion ? 1 : 0,
-                        draining.stream().mapToInt(name -> replicaCount(overview, name)).sum()),
+                        draining.stream()
+                                .mapToInt(name -> replicaCount(overview, name))
+                                .sum()),
                 "Draining continues in the background. Check the progress with " + context.hint("status")
                         + ". To cancel it, run: " + context.clientCommandLine("undrain WORKER"));
         terminal.println("Drained " + String.join(", ", draining) + ".");
@@ -79,7 +81,10 @@ final class RemoveWorkersCommand extends LocalCommand {
         if (overview.partitions().unavailable() > 0 && replicaCount(overview, name) > 0) {
             throw new UserError("Cannot remove " + name
                     + ": unavailable partitions may need its data. Nothing was changed.\n"
-                    + overview.partitions().outage().map(reason -> reason + "\n").orElse("") + "Start the worker with "
+                    + overview.partitions()
+                            .outage()
+                            .map(reason -> reason + "\n")
+                            .orElse("") + "Start the worker with "
                     + context.hint("start " + name) + ". If it is permanently lost, name all lost workers in: "
                     + context.clientCommandLine("recover " + name));
         }

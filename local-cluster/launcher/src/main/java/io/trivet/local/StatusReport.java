@@ -94,7 +94,8 @@ final class StatusReport {
     private void printPartitions(ClusterStatus.Partitions partitions) {
         int inPlace = partitions.count() - partitions.moving() - partitions.waiting();
         if (inPlace < partitions.count()) {
-            String rate = partitions.movesPerSecond() > 0 ? ", %.1f per second".formatted(partitions.movesPerSecond()) : "";
+            String rate =
+                    partitions.movesPerSecond() > 0 ? ", %.1f per second".formatted(partitions.movesPerSecond()) : "";
             int seconds = partitions.secondsLeft().orElse(0);
             String left = seconds < 100 ? seconds + " s" : (seconds + 30) / 60 + " min";
             terminal.println("\nRebalancing: " + MoveProgressBar.draw(inPlace, partitions.count()) + " " + inPlace

@@ -52,8 +52,8 @@ final class TestKitRequests implements AutoCloseable {
 
     private boolean seesHealthyCluster(NodeProcess node) {
         return node.probeOverview(token)
-                .filter(view ->
-                        view.partitions().unavailable() == 0 && view.workers().stream().allMatch(ClusterStatus.Node::isServing))
+                .filter(view -> view.partitions().unavailable() == 0
+                        && view.workers().stream().allMatch(ClusterStatus.Node::isServing))
                 .isPresent();
     }
 

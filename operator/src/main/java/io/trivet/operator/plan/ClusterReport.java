@@ -63,7 +63,11 @@ public record ClusterReport(
         // A starting worker is listed without its replicas. They count as missing, or its disk would look unused.
         int unlisted = partitions.count() * status.replicas()
                 - workers.stream().mapToInt(Worker::replicas).sum();
-        String releases = live.stream().map(ClusterStatus.Versions::release).distinct().sorted().collect(Collectors.joining(","));
+        String releases = live.stream()
+                .map(ClusterStatus.Versions::release)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(","));
         return new ClusterReport(
                 status.id(),
                 live.stream().allMatch(versions -> versions.map() <= status.mapVersion()),
@@ -72,7 +76,10 @@ public record ClusterReport(
                 Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count())),
                 partitions.unavailable(),
                 partitions.outage(),
-                new Releases(releases, status.upgrade().pending() && status.upgrade().obstacle().isEmpty()));
+                new Releases(
+                        releases,
+                        status.upgrade().pending()
+                                && status.upgrade().obstacle().isEmpty()));
     }
 
     List<Worker> workersNamed(String name) {

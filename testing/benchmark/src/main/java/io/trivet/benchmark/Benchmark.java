@@ -107,7 +107,10 @@ final class Benchmark {
                 subjects,
                 List.of(Subject.ETCD, Subject.ETCD_GRPC),
                 () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
-        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> TrivetSystem.start(context, options.location().port(), options.workers(), options.tls()));
+        systems.startIfNeeded(
+                subjects,
+                Subject.OF_TRIVET,
+                () -> TrivetSystem.start(context, options.location().port(), options.workers(), options.tls()));
     }
 
     /** Also fails early if a required program is missing. */

@@ -66,11 +66,7 @@ final class BenchmarkOptions {
             description = "Connection counts for put, get, mix, crud and transfer, such as 64,256.")
     private Set<Integer> connections = new LinkedHashSet<>();
 
-    @Option(
-            names = "--keys",
-            split = ",",
-            paramLabel = "N",
-            description = "Key counts, such as 10000,1000000.")
+    @Option(names = "--keys", split = ",", paramLabel = "N", description = "Key counts, such as 10000,1000000.")
     private Set<Integer> keyCounts = new LinkedHashSet<>();
 
     @Option(names = "--values", split = ",", paramLabel = "N", description = "Value sizes in bytes, such as 100,10000.")
@@ -104,10 +100,7 @@ final class BenchmarkOptions {
     @Mixin
     private ClusterLocation location = new ClusterLocation();
 
-    @Option(
-            names = "--workers",
-            paramLabel = "N",
-            description = "The number of workers (default: 4). 3 matches etcd.")
+    @Option(names = "--workers", paramLabel = "N", description = "The number of workers (default: 4). 3 matches etcd.")
     private int workers = 4;
 
     @Option(names = "--tls", paramLabel = "MODE", description = """

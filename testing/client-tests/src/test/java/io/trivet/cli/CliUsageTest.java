@@ -51,7 +51,8 @@ class CliUsageTest {
                 .exits(0)
                 .out();
         assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
-        help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "help " + command).out();
+        help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "help " + command)
+                .out();
         assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
     }
 

@@ -237,7 +237,8 @@ class BackupIT {
             long before = client.put("not-in-the-backup", "1").await().fencingNumber();
             fixture.cluster().lose("w1");
             fixture.cluster().lose("w2");
-            Waits.awaitInCluster(() -> fixture.inspector().status().partitions().outage().isPresent());
+            Waits.awaitInCluster(
+                    () -> fixture.inspector().status().partitions().outage().isPresent());
             documented("Two of three databases are lost").exits(0);
             assertEquals("value 1", get("bulk/1").text());
             highestFencingNumber = Math.max(

@@ -130,7 +130,7 @@ class HealingIT {
                 .status()
                 .worker(worker)
                 .filter(HealingIT::isMember)
-.map(member -> member.storage().number())
+                .map(member -> member.storage().number())
                 .orElseThrow(() -> new GuaranteeViolation("Expected a worker %s, found none.", worker));
     }
 
@@ -180,7 +180,8 @@ class HealingIT {
         TimedWait.until("rebalancing with " + what, TIMEOUT, () -> {
             load.check();
             return fixture.inspector().statuses().stream()
-                    .flatMap(status -> ClusterInspector.remainingWork(status).or(() -> imbalance(status, workers)).stream())
+                    .flatMap(status ->
+                            ClusterInspector.remainingWork(status).or(() -> imbalance(status, workers)).stream())
                     .findFirst();
         });
         double seconds = ProgressLog.secondsSince(since);
@@ -201,7 +202,8 @@ class HealingIT {
     private void killWhileMoving(String activeController) {
         TimedWait.untilPromptly("waiting for rebalancing to start", TIMEOUT, () -> {
             load.check();
-            return fixture.inspector().statuses().stream().anyMatch(status -> status.partitions().moving() > 0)
+            return fixture.inspector().statuses().stream()
+                            .anyMatch(status -> status.partitions().moving() > 0)
                     ? Optional.empty()
                     : Optional.of("No partition is moving.");
         });
@@ -211,7 +213,9 @@ class HealingIT {
         ClusterStatus status = fixture.inspector().status();
         fixture.log(
                 "Killed the active controller %s with %d partitions moving and %d waiting.",
-                activeController, status.partitions().moving(), status.partitions().waiting());
+                activeController,
+                status.partitions().moving(),
+                status.partitions().waiting());
         TimedWait.until(
                 "waiting for another active controller",
                 TIMEOUT,
@@ -235,7 +239,6 @@ class HealingIT {
                         : worker.storage().replicas() > 0)
                 .findFirst()
                 .map(worker -> "%s has %d replicas according to %s"
-                        .formatted(
-                                worker.name(), worker.storage().replicas(), status.answeredBy()));
+                        .formatted(worker.name(), worker.storage().replicas(), status.answeredBy()));
     }
 }

@@ -25,7 +25,15 @@ public record StoreSettings(
     private static final int RESPONSE_TIMEOUT_SECONDS = 10;
     private static final long CONNECT_TIMEOUT_MILLIS = 15_000;
 
-    public static final StoreSettings DEFAULT = new StoreSettings(MAX_BATCH_DELAY_MILLIS, BATCH_ROWS, BATCH_BYTES, CLEANUP_ROWS, RESPONSE_TIMEOUT_SECONDS, CONNECT_TIMEOUT_MILLIS, Database.DEFAULT, Log.within(Log.MAX_HEAP_BYTES));
+    public static final StoreSettings DEFAULT = new StoreSettings(
+            MAX_BATCH_DELAY_MILLIS,
+            BATCH_ROWS,
+            BATCH_BYTES,
+            CLEANUP_ROWS,
+            RESPONSE_TIMEOUT_SECONDS,
+            CONNECT_TIMEOUT_MILLIS,
+            Database.DEFAULT,
+            Log.within(Log.MAX_HEAP_BYTES));
 
     /**
      * Where the tables are, and how far the worker trusts their server.
@@ -47,8 +55,8 @@ public record StoreSettings(
         /** A larger log would take too long to recover. */
         private static final long MAX_HEAP_BYTES = 32 << 20;
 
-    private static final long CHECKPOINT_MILLIS = 10_000;
-    private static final int MIN_ROWS_PER_SECOND = 100;
+        private static final long CHECKPOINT_MILLIS = 10_000;
+        private static final int MIN_ROWS_PER_SECOND = 100;
 
         public static Log within(long heapBytes) {
             return new Log(Math.min(heapBytes, MAX_HEAP_BYTES), CHECKPOINT_MILLIS, MIN_ROWS_PER_SECOND);

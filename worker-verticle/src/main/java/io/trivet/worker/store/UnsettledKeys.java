@@ -72,8 +72,8 @@ final class UnsettledKeys {
         boolean valid = partition >= 0 && partition < ClusterMap.MAX_PARTITIONS && upTo <= position;
         if (valid && upTo > settledUpTo(partition)) {
             if (partition >= settled.length) {
-settled = Arrays.copyOf(settled, partition + 1);
-}
+                settled = Arrays.copyOf(settled, partition + 1);
+            }
             settled[partition] = upTo;
             newlySettled.add(partition);
         }

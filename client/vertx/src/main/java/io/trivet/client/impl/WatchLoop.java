@@ -159,10 +159,7 @@ final class WatchLoop {
         // Patience grows, so that a slow network or a slow TLS handshake cannot prevent every connection.
         int doublings = Math.min(failures / 2, MAX_PATIENCE_DOUBLINGS);
         connection = new WatchConnection(
-                client,
-                node,
-                new RequestUri(uri).with("since", lastId).toString(),
-                PATIENCE_MILLIS << doublings);
+                client, node, new RequestUri(uri).with("since", lastId).toString(), PATIENCE_MILLIS << doublings);
         step();
     }
 

@@ -26,7 +26,13 @@ public record RpcLimits(
     private static final long LINGER_MILLIS = 1;
     private static final long TIMEOUT_CHECK_MILLIS = 50;
 
-    public static final RpcLimits DEFAULT = new RpcLimits(PENDING, PENDING_PER_ADDRESS, PENDING_BYTES, ADDRESSES, ACTIVE_REQUESTS, new Intervals(LINGER_MILLIS, TIMEOUT_CHECK_MILLIS));
+    public static final RpcLimits DEFAULT = new RpcLimits(
+            PENDING,
+            PENDING_PER_ADDRESS,
+            PENDING_BYTES,
+            ADDRESSES,
+            ACTIVE_REQUESTS,
+            new Intervals(LINGER_MILLIS, TIMEOUT_CHECK_MILLIS));
 
     /**
      * @param lingerMillis how long messages may wait for more while an earlier request is unanswered

@@ -108,10 +108,23 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                     IDLE_TIMEOUT),
             List.of(SIZES_FIT, BATCH_FITS_HEAP));
 
-    public static final HttpApiSettings DEFAULTS =
-            new HttpApiSettings(new Sizes(MAX_VALUE_SIZE.requireDefault().intValue(), MAX_BATCH_SIZE.requireDefault().intValue(), PAGE_BYTES, LINE_BYTES, HEADER_BYTES),
-new Capacity(MAX_REQUESTS.requireDefault(), MAX_REQUEST_BYTES.requireDefault(), MAX_CONNECTIONS.requireDefault()),
-new Timeouts(REQUEST_TIMEOUT.requireDefault().toMillis(), CONTENT_TIMEOUT.requireDefault().toMillis(), LINGER_MILLIS, IDLE_TIMEOUT.requireDefault().toMillis()), Access.DEFAULTS);
+    public static final HttpApiSettings DEFAULTS = new HttpApiSettings(
+            new Sizes(
+                    MAX_VALUE_SIZE.requireDefault().intValue(),
+                    MAX_BATCH_SIZE.requireDefault().intValue(),
+                    PAGE_BYTES,
+                    LINE_BYTES,
+                    HEADER_BYTES),
+            new Capacity(
+                    MAX_REQUESTS.requireDefault(),
+                    MAX_REQUEST_BYTES.requireDefault(),
+                    MAX_CONNECTIONS.requireDefault()),
+            new Timeouts(
+                    REQUEST_TIMEOUT.requireDefault().toMillis(),
+                    CONTENT_TIMEOUT.requireDefault().toMillis(),
+                    LINGER_MILLIS,
+                    IDLE_TIMEOUT.requireDefault().toMillis()),
+            Access.DEFAULTS);
 
     /**
      * Size limits in bytes.

@@ -86,8 +86,8 @@ final class RequestDecoder extends HttpRequestDecoder {
         }
         longestText = Math.max(longestText, textBytes);
         if (decoded instanceof HttpMessage) {
-headBytes = textBytes;
-}
+            headBytes = textBytes;
+        }
         textBytes = 0;
         boolean broken = decoded.decoderResult().isFailure();
         if (broken || decoded instanceof LastHttpContent) {

@@ -29,7 +29,8 @@ final class ClusterSummary {
             counts.put(health.name().toLowerCase(Locale.ROOT), number);
         }
         long serving = workers(cluster).stream()
-                .filter(node -> node.health() == NodeHealth.UP && node.node().number().isPresent())
+                .filter(node ->
+                        node.health() == NodeHealth.UP && node.node().number().isPresent())
                 .filter(node -> node.stats().database().equals(NodeStatus.Stats.OK))
                 .count();
         return counts.put("serving", serving);

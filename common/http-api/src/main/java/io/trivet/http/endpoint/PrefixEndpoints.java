@@ -156,10 +156,10 @@ public final class PrefixEndpoints {
                     && started.size() * deletions < ALL_KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
                 started.add(action.apply(listed.remove()).onSuccess(counts -> {
-if (counts) {
-counted++;
-}
-}));
+                    if (counts) {
+                        counted++;
+                    }
+                }));
                 visited++;
             }
             return Future.join(started).mapEmpty();

@@ -91,7 +91,8 @@ final class PendingHandshakes {
 
     /** Each handshake counts as its own sender, because all clients of a proxy share its address. */
     void resize(HttpsHandshake handshake, long bytes) {
-        memory.update(handshake, handshake, bytes).forEach(evicted -> evicted.abort("too many handshakes are unfinished"));
+        memory.update(handshake, handshake, bytes)
+                .forEach(evicted -> evicted.abort("too many handshakes are unfinished"));
     }
 
     void remove(HttpsHandshake handshake) {

@@ -30,7 +30,9 @@ record TrivetFaults(AvailabilityOptions options, List<EntryPoint> entryPoints) {
         List<String> repair = new ArrayList<>(List.of(REPAIR_COMMANDS.get(words.get(0))));
         repair.addAll(names);
         Runnable repairAction = words.get(0).equals("kill") ? () -> runScript(repair) : () -> runLocal(repair);
-        Set<EntryPoint> offline = entryPoints.stream().filter(entryPoint -> names.contains(entryPoint.name())).collect(Collectors.toUnmodifiableSet());
+        Set<EntryPoint> offline = entryPoints.stream()
+                .filter(entryPoint -> names.contains(entryPoint.name()))
+                .collect(Collectors.toUnmodifiableSet());
         return new Fault(text, kind(words), offline, () -> runLocal(words), repairAction);
     }
 

@@ -152,7 +152,7 @@ final class TrivetTarget implements FaultTarget {
 
     private static boolean hasOnlyPreferredLeaders(JsonObject page) {
         return page.getJsonArray("partitions").stream()
-.map(JsonObject.class::cast)
+                .map(JsonObject.class::cast)
                 .allMatch(each -> each.getString("preferred_leader").equals(each.getString("leader")));
     }
 

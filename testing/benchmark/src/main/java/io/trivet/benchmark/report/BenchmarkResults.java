@@ -18,9 +18,7 @@ import java.util.stream.DoubleStream;
  * @param idleCores the cores that each kind of process uses without load
  */
 public record BenchmarkResults(
-        Map<String, String> machine,
-        Map<ProcessKind, Double> idleCores,
-        List<MeasurementResult> all) {
+        Map<String, String> machine, Map<ProcessKind, Double> idleCores, List<MeasurementResult> all) {
     /** Returns the result's rate divided by the other subject's rate for the same workload. */
     Optional<Double> ratio(MeasurementResult result, Subject to) {
         return all.stream()

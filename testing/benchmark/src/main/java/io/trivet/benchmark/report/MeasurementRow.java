@@ -36,9 +36,8 @@ record MeasurementRow(String name, List<String> figures, List<String> resources)
     }
 
     private static String ratioToEtcd(MeasurementResult result, BenchmarkResults results) {
-        Optional<Double> ratio = result.measurement().subject() == Subject.ETCD
-                ? Optional.empty()
-                : results.ratio(result, Subject.ETCD);
+        Optional<Double> ratio =
+                result.measurement().subject() == Subject.ETCD ? Optional.empty() : results.ratio(result, Subject.ETCD);
         return ratio.map("%.2f"::formatted).orElse("");
     }
 

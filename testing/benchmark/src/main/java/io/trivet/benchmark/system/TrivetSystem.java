@@ -244,7 +244,8 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
     public boolean isSettled() {
         LocalHttpClient.Response response = context.await(
                 "Reading the cluster status", TIMEOUT, context.http().get(port, "/v1/cluster"));
-        return response.isOk() && ClusterStatus.of(response.json().getMap()).partitions().areSettled();
+        return response.isOk()
+                && ClusterStatus.of(response.json().getMap()).partitions().areSettled();
     }
 
     private long pid(String name) {

@@ -277,8 +277,8 @@ public final class Invariants {
         for (int worker : before.getValue().replicas().toArray()) {
             boolean sealed = promised.getOrDefault(worker, Ballot.NONE).epoch() > before.getKey();
             if (!sealed) {
-open = open.with(worker);
-}
+                open = open.with(worker);
+            }
         }
         if (Quorum.of(before.getValue()).verdict(open, WorkerSet.empty()) == Quorum.Verdict.WON) {
             report("invariant 4: " + ballot + " leads p" + partition + " with config " + config + ", while " + open

@@ -122,11 +122,11 @@ final class RandomPlanner {
             boolean out = target.size() > 3 || !random.oneIn(8);
             boolean in = others.length > 0 && (target.size() < 3 || !random.oneIn(8));
             if (out && target.size() > 1) {
-target = target.without(prefer(target.toArray(), false));
-}
+                target = target.without(prefer(target.toArray(), false));
+            }
             if (in) {
-target = target.with(prefer(others, true));
-}
+                target = target.with(prefer(others, true));
+            }
         }
         return target.equals(config.voters()) || target.size() < 3 ? Optional.empty() : Optional.of(target);
     }

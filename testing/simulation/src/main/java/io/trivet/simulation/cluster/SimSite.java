@@ -119,8 +119,8 @@ final class SimSite {
                             .onSuccess(stored -> {
                                 cluster.trace().add(() -> "has stored " + newest);
                                 if (newest.version() > plan.version()) {
-plan = newest;
-}
+                                    plan = newest;
+                                }
                             }));
         }
     }

@@ -83,8 +83,8 @@ public final class StrictSerializability {
             return false;
         }
         if (from.placed.cardinality() > furthest.placed.cardinality()) {
-furthest = from;
-}
+            furthest = from;
+        }
         List<Position> moves = new ArrayList<>();
         for (int index : candidates(from)) {
             BitSet placed = (BitSet) from.placed.clone();
