@@ -97,7 +97,7 @@ class LocalAdminCommandsIT {
         assertEquals(1, cli.commands("c1").size(), "a refusal is final");
         cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("remove", "w9"));
         cli.assertResult(2, "Unknown worker 'c1'", cli.run("remove", "c1"));
-        cli.assertResult(2, "Missing required parameter: 'WORKER'", cli.run("remove"));
+        cli.assertResult(2, "'remove' needs a WORKER", cli.run("remove"));
     }
 
     @Test
