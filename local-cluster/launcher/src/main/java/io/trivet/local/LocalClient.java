@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
 import io.trivet.cli.CliRuntime;
 import io.trivet.cli.MoveProgressBar;
@@ -87,11 +88,9 @@ final class LocalClient implements AutoCloseable {
         return call(trivet -> command.apply(trivet.admin())).getLong("map_version", 0L);
     }
 
-    ClusterOverview overview() {
+    ClusterStatus overview() {
         // If no node answers at once, the client retries, and explains its failure.
-        return tryOverview()
-                .orElseGet(
-                        () -> new ClusterOverview(call(trivet -> trivet.admin().cluster())));
+        return tryOverview().orElseGet(() -> call(trivet -> trivet.admin().status()));
     }
 
     /**
@@ -100,22 +99,22 @@ final class LocalClient implements AutoCloseable {
      * @param unfinished the error to report if progress stalls or the user presses Ctrl-C
      */
     void awaitMoves(
-            CommandContext context,
-            String label,
-            ToIntFunction<ClusterOverview> remainingPartitions,
-            String unfinished) {
+            CommandContext context, String label, ToIntFunction<ClusterStatus> remainingPartitions, String unfinished) {
         Terminal terminal = context.terminal();
         int remaining = Integer.MAX_VALUE;
         long changedNanos = System.nanoTime();
         try (MoveProgressBar bar =
                 new MoveProgressBar(label, new PrintWriter(terminal.out(), true), terminal.interactive())) {
             while (true) {
-                Optional<ClusterOverview> overview = tryOverview();
+                Optional<ClusterStatus> overview = tryOverview();
                 if (overview.isPresent()) {
                     int before = remaining;
                     remaining = remainingPartitions.applyAsInt(overview.get());
-                    changedNanos = remaining == before ? changedNanos : System.nanoTime();
-                    bar.update(remaining, overview.get().secondsLeft());
+                    if (remaining != before) {
+                        changedNanos = System.nanoTime();
+                    }
+                    bar.update(
+                            remaining, overview.get().partitions().secondsLeft().orElse(null));
                 }
                 if (remaining == 0) {
                     return;
@@ -131,7 +130,7 @@ final class LocalClient implements AutoCloseable {
     }
 
     /** Asks the controllers first. The client would ask any node, and a worker may still have an old cluster map. */
-    private Optional<ClusterOverview> tryOverview() {
+    private Optional<ClusterStatus> tryOverview() {
         return nodes.stream()
                 .filter(NodeProcess::canRespond)
                 .flatMap(node -> node.probeOverview(token).stream())

@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
@@ -51,8 +52,8 @@ final class TestKitRequests implements AutoCloseable {
 
     private boolean seesHealthyCluster(NodeProcess node) {
         return node.probeOverview(token)
-                .filter(view ->
-                        view.unavailable() == 0 && view.workers().stream().allMatch(ClusterOverview.Worker::isUp))
+                .filter(view -> view.partitions().unavailable() == 0
+                        && view.workers().stream().allMatch(ClusterStatus.Node::isServing))
                 .isPresent();
     }
 

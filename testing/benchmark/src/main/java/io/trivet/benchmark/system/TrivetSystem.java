@@ -1,5 +1,6 @@
 package io.trivet.benchmark.system;
 
+import io.trivet.api.ClusterStatus;
 import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
@@ -47,7 +48,6 @@ import java.util.stream.Stream;
 public final class TrivetSystem implements SystemUnderTest, BulkStore {
     private static final int MAX_BATCH_SIZE = 500;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final Pattern HEAP_USED = Pattern.compile("(?m)^jvm_memory_used_bytes\\{area=\"heap\".*} (\\S+)$");
 
     private final BenchmarkContext context;
@@ -113,10 +113,6 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                 .filter(number -> number != worker)
                 .mapToObj(number -> port + number)
                 .toList();
-    }
-
-    BenchmarkContext context() {
-        return context;
     }
 
     public int workers() {
@@ -244,13 +240,12 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                 context.querySum(List.of(server(worker).access()), query));
     }
 
-    /** Returns the controller's view of the moves and of one worker, unless the controller has none. */
-    public Optional<RecoveryProgress> progress(String worker) {
+    /** Returns whether the controller sees all partitions in place and fully replicated. */
+    public boolean isSettled() {
         LocalHttpClient.Response response = context.await(
                 "Reading the cluster status", TIMEOUT, context.http().get(port, "/v1/cluster"));
-        return Optional.of(response)
-                .filter(LocalHttpClient.Response::isOk)
-                .map(ok -> RecoveryProgress.of(ok.json(), worker));
+        return response.isOk()
+                && ClusterStatus.of(response.json().getMap()).partitions().areSettled();
     }
 
     private long pid(String name) {
@@ -279,13 +274,6 @@ public final class TrivetSystem implements SystemUnderTest, BulkStore {
                 .mapToDouble(response -> parseHeapMegabytes(response.text()))
                 .max()
                 .orElse(0);
-    }
-
-    /** Kills a worker and its PostgreSQL, as {@code deploy/local kill} does. */
-    public void kill(int worker) {
-        String name = "w" + worker;
-        new ProcessControl(pid(name), dataDirectory.resolve(name) + "/").kill(KILL_TIMEOUT);
-        server(worker).kill();
     }
 
     @Override
