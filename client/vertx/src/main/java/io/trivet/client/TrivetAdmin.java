@@ -16,7 +16,9 @@ public interface TrivetAdmin {
     Future<JsonObject> cluster();
 
     /** Returns the main fields of {@link #cluster()} as a record. */
-    Future<ClusterStatus> status();
+    default Future<ClusterStatus> status() {
+        return cluster().map(json -> ClusterStatus.of(json.getMap()));
+    }
 
     /** Checks the cluster as {@code trivet doctor} does. This takes up to two seconds, and changes nothing. */
     Future<JsonObject> diagnosis();

@@ -1,6 +1,5 @@
 package io.trivet.client.impl;
 
-import io.trivet.api.ClusterStatus;
 import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.impl.NodeRequest.Kind;
@@ -27,11 +26,6 @@ final class AdminRequests implements TrivetAdmin {
     @Override
     public Future<JsonObject> cluster() {
         return status(new RequestUri("/v1/cluster"));
-    }
-
-    @Override
-    public Future<ClusterStatus> status() {
-        return cluster().map(json -> ClusterStatus.of(json.getMap()));
     }
 
     @Override
