@@ -11,15 +11,19 @@ import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UserRole;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +41,7 @@ final class RoutePermissionsTest {
             HttpApiSettings.DEFAULTS,
             WatchSettings.DEFAULTS,
             new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0));
+    private static final Map<Bytes, KeyState> STORED = new HashMap<>();
 
     /** Each line has a rule, a method, a target and an optional body. */
     private static final String REQUESTS = """
@@ -175,6 +180,19 @@ final class RoutePermissionsTest {
                         : Stream.of(sample));
     }
 
+    @BeforeAll
+    static void storeKeys() {
+        for (String key : List.of("own-a", "other-a")) {
+            SERVER.put("/v1/kv/" + key, VALUE, as(OPERATOR)).is(201);
+            SERVER.post(
+                            "/v1/locks/job?permits=2&lease=1h&prefix=" + key + "/",
+                            as(OPERATOR),
+                            "Idempotency-Key: " + LEASE)
+                    .is(200);
+        }
+        STORED.putAll(SERVER.workers.states);
+    }
+
     @AfterAll
     static void close() {
         SERVER.close();
@@ -206,7 +224,7 @@ final class RoutePermissionsTest {
             }
             for (User user : ALL) {
                 if (allowed.contains(user.name())) {
-                    storeKeys();
+                    restoreKeys();
                     RawHttpResponse response = sample.send(key, as(user));
                     boolean asksToConfirm = sample.target.equals("/v1/recover") && response.status() == 409;
                     boolean lacksBody = sample.target.equals("/v1/sites/pull") && response.status() == 400;
@@ -222,7 +240,7 @@ final class RoutePermissionsTest {
     }
 
     private static void assertRefused(int status, Sample sample, String key, String... headers) {
-        storeKeys();
+        restoreKeys();
         List<Object> before = state();
         RawHttpResponse response = sample.send(key, headers);
         assertEquals(status, response.status(), () -> key + " " + List.of(headers));
@@ -230,16 +248,9 @@ final class RoutePermissionsTest {
         assertEquals(before, state());
     }
 
-    private static void storeKeys() {
+    private static void restoreKeys() {
         SERVER.workers.states.clear();
-        for (String key : List.of("own-a", "other-a")) {
-            SERVER.put("/v1/kv/" + key, VALUE, as(OPERATOR)).is(201);
-            SERVER.post(
-                            "/v1/locks/job?permits=2&lease=1h&prefix=" + key + "/",
-                            as(OPERATOR),
-                            "Idempotency-Key: " + LEASE)
-                    .is(200);
-        }
+        SERVER.workers.states.putAll(STORED);
     }
 
     private static List<Object> state() {
