@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ProcessControlTest {
+class ProcessControlIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private Process parent;
