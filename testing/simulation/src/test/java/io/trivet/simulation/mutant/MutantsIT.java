@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the scenarios, and that patching works. {@code testing/simulate --mutants} runs all mutants. */
+/** Checks what the runs of {@code testing/simulate --mutants} in {@code .ci/run} leave out. */
 final class MutantsIT {
     static final Mutant THROWING = Mutant.of(
             "a write batch throws",
@@ -23,19 +23,12 @@ final class MutantsIT {
 
     private static final int SEEDS = 100;
 
-    private static Stream<String> violations(Mutant mutant, long seeds, RunOptions options) {
-        Simulator simulator = mutant.load();
-        return LongStream.rangeClosed(1, seeds)
-                .mapToObj(seed -> simulator.run(seed, options))
-                .flatMap(result -> result.violation().stream());
-    }
-
-    static Stream<Mutant> scriptedMutants() {
-        return Mutants.all().filter(mutant -> mutant.scenario().isPresent());
+    static Stream<Mutant> scriptedSiteMutants() {
+        return Mutants.sites().stream().filter(mutant -> mutant.scenario().isPresent());
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("scriptedMutants")
+    @MethodSource("scriptedSiteMutants")
     void isCaughtByItsScenario(Mutant mutant) {
         Scenario scenario = mutant.scenario().orElseThrow();
         assertEquals(Optional.empty(), scenario.run(), "without the patch");
@@ -43,10 +36,7 @@ final class MutantsIT {
     }
 
     @Test
-    void aPatchThatChangesNothingIsNotCaught() {
-        assertEquals(
-                Optional.empty(),
-                violations(Mutants.CONTROL, SEEDS, RunOptions.DEFAULT).findAny());
+    void noScenarioCatchesAPatchThatChangesNothing() {
         Simulator control = Mutants.CONTROL.load();
         for (Scenario scenario : Scenario.values()) {
             assertEquals(Optional.empty(), control.runScenario(scenario.name()));
@@ -56,6 +46,10 @@ final class MutantsIT {
     /** A leader resigns cleanly after an exception, so no other check would notice it. */
     @Test
     void anExceptionInALeaderIsAViolation() {
-        assertTrue(violations(THROWING, SEEDS, RunOptions.DEFAULT).anyMatch(message -> message.contains("injected")));
+        Simulator simulator = THROWING.load();
+        assertTrue(LongStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> simulator.run(seed, RunOptions.DEFAULT))
+                .flatMap(result -> result.violation().stream())
+                .anyMatch(message -> message.contains("injected")));
     }
 }
