@@ -48,10 +48,8 @@
     <module>integrations/spring-boot-starter</module>
     <module>integrations/spring-boot-starter-test</module>
     <module>testing/simulation</module>
-    <module>testing/benchmark</module>
     <module>testing/repository-checks</module>
     <module>testing/client-tests</module>
-    <module>testing/system-tests</module>
   </modules>
 
   <!-- All versions are defined here. -->
@@ -119,12 +117,16 @@
     <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
          pay off. The profile "long" overrides them. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
-    <!-- Run tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
+    <!-- Run slow tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
     <tests.forks>2</tests.forks>
+    <!-- Each JVM must load and compile the same libraries, so a second one helps only the modules with many quick tests. -->
+    <tests.quickForks>1</tests.quickForks>
     <!-- Many tests log failures that they cause on purpose. Their output is in target/*-reports. -->
     <tests.hideOutput>true</tests.hideOutput>
     <tests.skipQuick>false</tests.skipQuick>
     <excludedGroups>long</excludedGroups>
+    <!-- The SBOM takes several seconds. SECURITY.md has the command that writes it. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
 
     <!-- These two are placeholders until the first release. See docs/internals/releases.md. -->
     <trivet.repository>https://example.org/trivet</trivet.repository>
@@ -341,12 +343,13 @@
           <configuration>
             <skip>${tests.skipQuick}</skip>
             <!-- Every module starts new JVMs, and these options shorten their start. -->
-            <argLine>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+            <argLine>-XX:+UseSerialGC -Xmn32m -XX:-UsePerfData -XX:CompileThresholdScaling=3
+              -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${tests.hideOutput}</redirectTestOutputToFile>
-            <forkCount>${tests.forks}</forkCount>
+            <forkCount>${tests.quickForks}</forkCount>
             <systemPropertyVariables>
               <!-- Vert.x encrypts each private key that it reads, which would take half of the time of the TLS tests. -->
               <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
@@ -457,7 +460,7 @@
         </executions>
       </plugin>
 
-      <!-- The style checks run last, so that you can compile and test an unfinished change. -->
+      <!-- The profile "full" runs these two. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -469,15 +472,6 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -500,10 +494,12 @@
   </build>
 
   <profiles>
-    <!-- Adds Checkstyle and the slow tests, whose names end in IT: ./mvnw verify -Pfull -->
+    <!-- Adds the benchmark, the style checks and the slow tests, whose names end in IT: ./mvnw verify -Pfull -->
     <profile>
       <id>full</id>
       <modules>
+        <module>testing/benchmark</module>
+        <module>testing/system-tests</module>
         <!-- Needs Chromium and a large download. -->
         <module>testing/browser-tests</module>
       </modules>
@@ -517,6 +513,19 @@
                 <goals>
                   <goal>integration-test</goal>
                   <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The style checks run last, so that you can compile and test an unfinished change. -->
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <goals>
+                  <goal>check</goal>
                 </goals>
               </execution>
             </executions>
@@ -548,7 +557,6 @@
         <tests.skipQuick>true</tests.skipQuick>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
-        <cyclonedx.skip>true</cyclonedx.skip>
       </properties>
     </profile>
     <!-- Makes the slow tests longer and stricter, for an idle machine: ./mvnw verify -Pfull -Dlong -->

@@ -13,6 +13,10 @@
   <name>Trivet worker</name>
   <description>The worker, which stores its replicas in PostgreSQL</description>
 
+  <properties>
+    <tests.quickForks>2</tests.quickForks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.trivet</groupId>

@@ -16,6 +16,7 @@
   <properties>
     <!-- The slowest tests mostly wait for paused processes. -->
     <tests.forks>3</tests.forks>
+    <tests.quickForks>2</tests.quickForks>
   </properties>
 
   <dependencies>

@@ -13,6 +13,10 @@
   <name>Trivet core protocol</name>
   <description>The protocol, without clocks, threads or I/O of its own</description>
 
+  <properties>
+    <tests.quickForks>2</tests.quickForks>
+  </properties>
+
   <dependencies>
     <!-- Only for its futures. -->
     <dependency>

@@ -16,6 +16,7 @@
   <properties>
     <!-- The slow tests measure memory. They use the allocator of a node, with small chunks, for a precise result. -->
     <argLine>-Dio.netty.allocator.type=pooled -Dio.netty.allocator.maxOrder=5</argLine>
+    <tests.quickForks>2</tests.quickForks>
   </properties>
 
   <dependencies>

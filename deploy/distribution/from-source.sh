@@ -93,7 +93,8 @@ quietly() {
 }
 
 maven() {
-  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package -Dtests.skipQuick "$2"
+  # shellcheck disable=SC2086
+  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package -Dtests.skipQuick $2
 }
 
 # Escapes a text for use in a regular expression.
@@ -101,9 +102,9 @@ as_pattern() {
   printf '%s\n' "$1" | sed 's/[][\.*^$+?(){}|]/\\&/g'
 }
 
-# build MODULE JAR MAVEN_OPTION FOLDER...: builds the module unless it is up to date. Exits if that fails.
+# build MODULE JAR MAVEN_OPTIONS FOLDER...: builds the module unless it is up to date. Exits if that fails.
 build() {
-  local module=$1 jar=$2 option=$3 stamp=$root/$1/target/built
+  local module=$1 jar=$2 options=$3 stamp=$root/$1/target/built
   shift 3
   is_built "$module" "$jar" "$@" && return
   find_java
@@ -121,7 +122,7 @@ build() {
     # Take the timestamp before the build, so that edits during the build trigger another one.
     mkdir -p "${stamp%/*}" && touch "$stamp.new"
     : >"$log"
-    if ! quietly "Building Trivet (the first build needs a network and a few minutes)" maven "$module" "$option"; then
+    if ! quietly "Building Trivet (the first build needs a network and a few minutes)" maven "$module" "$options"; then
       tail -n 30 "$log" >&2
       echo "The build failed. The full output is in $log." >&2
       exit 2

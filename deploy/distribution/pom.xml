@@ -185,7 +185,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Lists the contents of lib/ in target/trivet.cdx.json. Offline builds and "package" skip this step. -->
+      <!-- Lists the contents of lib/ in target/trivet.cdx.json. This needs a network and -Dcyclonedx.skip=false. -->
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>

@@ -16,6 +16,7 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
+    <tests.quickForks>2</tests.quickForks>
   </properties>
 
   <dependencies>
