@@ -10,9 +10,15 @@ permissions:
   contents: read
 
 jobs:
+  # The jobs of this file together run each step of ".ci/run --all" once, except Kubernetes.
   tests:
+    name: ${{ matrix.steps }}
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: [prose site style, quick, slow, other-slow, simulation, second-jdk, postgres-14]
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -26,13 +32,15 @@ jobs:
             17
           cache: maven
       # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
-      - run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer
+      - if: contains(matrix.steps, 'slow')
+        run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: SECOND_JDK=$JAVA_HOME_25_X64 BROWSER=$(command -v google-chrome) .ci/run
+      - run: SECOND_JDK=$JAVA_HOME_25_X64 BROWSER=$(command -v google-chrome) .ci/run ${{ matrix.steps }}
 
-  image:
+  # The step "containers" needs private engines. This job uses the runner's Docker instead.
+  compose:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -43,7 +51,7 @@ jobs:
 
   packages:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
@@ -54,7 +62,10 @@ jobs:
           distribution: temurin
           java-version: 17
       - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring debootstrap lintian systemd-container
-      - run: sudo --preserve-env=JAVA_HOME testing/system-tests/release-test --long
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run release tutorials
       - run: sudo --preserve-env=JAVA_HOME testing/system-tests/package-test
       - uses: actions/upload-artifact@v4
         with:
