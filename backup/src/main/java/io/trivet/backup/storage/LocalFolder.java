@@ -6,6 +6,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -83,7 +84,8 @@ final class LocalFolder implements BackupFolder {
         PartialFile(Path partial, String name) throws IOException {
             this.partial = partial;
             this.name = name;
-            channel = FileChannel.open(partial, StandardOpenOption.WRITE);
+            // The directory's owner may have replaced the file with a link, to make root overwrite any file.
+            channel = FileChannel.open(partial, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
         }
 
         @Override

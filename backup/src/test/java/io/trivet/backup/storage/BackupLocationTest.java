@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +107,32 @@ class BackupLocationTest {
         }
         assertEquals("y", Files.readString(file));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
+    /** The attack is a race, so it gets many attempts. */
+    @Test
+    void theOwnerOfTheDirectoryCannotRedirectABackup(@TempDir Path elsewhere) throws IOException {
+        Path victim = Files.createFile(elsewhere.resolve("victim"));
+        BackupFolder folder = folder().folder();
+        CompletableFuture<Void> backups = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 5_000; i++) {
+                try (PendingFile pending = folder.create("a", 1)) {
+                    pending.write('x');
+                } catch (IOException refused) {
+                    // The backup has noticed the link.
+                }
+            }
+        });
+        while (!backups.isDone()) {
+            Path link = Files.createSymbolicLink(elsewhere.resolve("link"), victim);
+            for (String name : folder.list().stream().limit(1).toList()) {
+                Files.move(link, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                Files.deleteIfExists(directory.resolve(name));
+            }
+            Files.deleteIfExists(link);
+        }
+        backups.join();
+        assertEquals(0, Files.size(victim));
     }
 
     @Test
