@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -49,7 +50,24 @@ record ClusterFiles(Path path) {
         if (!Files.isDirectory(path)) {
             Files.createDirectories(path);
         }
+        UserPrincipal owner = Files.getOwner(path);
+        if (!owner.equals(currentUser())) {
+            throw new CliFailure(
+                    CliFailure.LOCAL,
+                    path + " belongs to " + owner.getName() + ", who could take the secrets. Nothing was written."
+                            + " Choose a new directory with --out.");
+        }
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Java's property user.name fails for a user without a name, as in a container. */
+    private static UserPrincipal currentUser() throws IOException {
+        Path file = Files.createTempFile("trivet", "");
+        try {
+            return Files.getOwner(file);
+        } finally {
+            Files.delete(file);
+        }
     }
 
     void requireNewHost(String host) {
