@@ -16,6 +16,9 @@ final class HostSettings {
     /** Debian's default cluster has port 5432, and further clusters take the ports right after it. */
     private static final int POSTGRES_PORT = 5440;
 
+    /** While PostgreSQL is down, any user of the machine could listen on its TCP port, and ask for the password. */
+    private static final String POSTGRES_SOCKETS = "/var/run/postgresql";
+
     private static final String DIRECTORY = "/etc/trivet";
 
     private HostSettings() {}
@@ -37,6 +40,7 @@ final class HostSettings {
 
     static JsonObject worker(int number, String host, List<String> seedNodes) {
         return node("w" + number, host, WORKER, seedNodes)
+                .put("POSTGRES_HOST", POSTGRES_SOCKETS)
                 .put("POSTGRES_PORT", POSTGRES_PORT)
                 .put("POSTGRES_DISK", "/var/lib/postgresql")
                 .put("POSTGRES_PASSWORD_FILE", DIRECTORY + "/" + ClusterFiles.PASSWORD);

@@ -11,6 +11,7 @@ import io.vertx.pgclient.PgConnection;
 import io.vertx.pgclient.PgException;
 import io.vertx.pgclient.impl.PgConnectionFactory;
 import io.vertx.pgclient.impl.PgConnectionImpl;
+import java.io.FileNotFoundException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
@@ -84,6 +85,9 @@ final class PostgresLoginAttempt {
         if (failure instanceof SSLException || message.contains("SSL handshake failed")) {
             return Optional.of(
                     message + ". See PostgreSQL's log, and check that its ssl_ca_file trusts POSTGRES_CERT.");
+        }
+        if (failure instanceof FileNotFoundException) {
+            return Optional.of("this directory has no socket for this port. Start PostgreSQL, or check POSTGRES_HOST.");
         }
         if (message.contains("does not handle SSL")) {
             return Optional.of(

@@ -14,8 +14,11 @@ import java.util.Optional;
 
 /** The address of a worker's database, and how the worker logs in. */
 public final class PostgresSettings {
-    private static final Setting<String> POSTGRES_HOST =
-            Setting.of("POSTGRES_HOST", SettingType.TEXT, "127.0.0.1", "The host of this worker's PostgreSQL server.");
+    private static final Setting<String> POSTGRES_HOST = Setting.of(
+            "POSTGRES_HOST",
+            SettingType.TEXT,
+            "127.0.0.1",
+            "The host of this worker's PostgreSQL server, or the directory of its Unix socket.");
     private static final Setting<Integer> POSTGRES_PORT =
             Setting.of("POSTGRES_PORT", SettingType.PORT, "5432", "The port of PostgreSQL.");
     private static final Setting<String> POSTGRES_DATABASE =
