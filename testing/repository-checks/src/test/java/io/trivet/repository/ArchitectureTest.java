@@ -49,10 +49,12 @@ final class ArchitectureTest {
     @Test
     void onlyTheLeaderUsesItsInnerParts() throws IOException {
         String innerPackage = "\\.consensus\\.(?:apply|key|maintenance)\\.";
-        String innerMethod = "\\bcache(?:\\(\\))?\\s*\\.(?:get|all|clear)\\(|\\.(?:proposer|runningWork|markVerified)\\(";
+        String innerMethod =
+                "\\bcache(?:\\(\\))?\\s*\\.(?:get|all|clear)\\(|\\.(?:proposer|runningWork|markVerified)\\(";
         List<String> uses = new ArrayList<>();
         for (Path file : productFiles()) {
-            boolean knowsConsensus = !findAll(file, "^import (io.trivet.core.consensus)").isEmpty();
+            boolean knowsConsensus =
+                    !findAll(file, "^import (io.trivet.core.consensus)").isEmpty();
             if (knowsConsensus && !packageOf(file).startsWith("core.consensus.")) {
                 findAll(file, "(" + innerPackage + "|" + innerMethod + ")")
                         .forEach(use -> uses.add(file.getFileName() + " uses " + use));

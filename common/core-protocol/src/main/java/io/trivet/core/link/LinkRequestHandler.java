@@ -106,7 +106,8 @@ public final class LinkRequestHandler {
     }
 
     private SharedKeyLog logOf(Leader leader, PartitionSharing sharing, int partition) {
-        Optional<SharedKeyLog> present = Optional.ofNullable(logs.get(partition)).map(AgingLog::log);
+        Optional<SharedKeyLog> present =
+                Optional.ofNullable(logs.get(partition)).map(AgingLog::log);
         if (present.filter(log ->
                         log.follows(sharing.planHash()) && leader.observers().contains(log))
                 .isPresent()) {

@@ -84,7 +84,8 @@ final class SiteMutants {
                     "L5: a site gets no row back that it has once written",
                     in("SharedRow").replace("clock.counts().keySet().equals(Set.of(site))", "clock.count(site) > 0")),
             Mutant.of(
-                    "L6: a log hides that it has overflowed", in("SharedKeyLog").remove("&& cursor.sequence() >= evicted")),
+                    "L6: a log hides that it has overflowed",
+                    in("SharedKeyLog").remove("&& cursor.sequence() >= evicted")),
             Mutant.of(
                     "L6: the cursor is stored before the rows are merged",
                     in("SiteLink")
