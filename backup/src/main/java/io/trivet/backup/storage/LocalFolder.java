@@ -6,13 +6,16 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** A directory on this machine. */
@@ -20,6 +23,7 @@ final class LocalFolder implements BackupFolder {
     private static final String PARTIAL_PREFIX = ".trivet-";
     private static final String PARTIAL_SUFFIX = ".partial";
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+    private static final Set<PosixFilePermission> ONLY_FOR_OWNER = PosixFilePermissions.fromString("rw-------");
 
     private final Path directory;
 
@@ -48,8 +52,7 @@ final class LocalFolder implements BackupFolder {
     public PendingFile create(String name, long maxBytes) throws IOException {
         Files.createDirectories(directory);
         deleteAbandonedFiles();
-        // Only its owner can read a temporary file.
-        return new PartialFile(Files.createTempFile(directory, PARTIAL_PREFIX, PARTIAL_SUFFIX), name);
+        return new PartialFile(directory.resolve(PARTIAL_PREFIX + UUID.randomUUID() + PARTIAL_SUFFIX), name);
     }
 
     /** A killed process leaves its partial file behind. Another user's file may be impossible to delete. */
@@ -84,8 +87,11 @@ final class LocalFolder implements BackupFolder {
         PartialFile(Path partial, String name) throws IOException {
             this.partial = partial;
             this.name = name;
-            // The directory's owner may have replaced the file with a link, to make root overwrite any file.
-            channel = FileChannel.open(partial, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+            // One call creates and opens the file. Between two, the directory's owner could replace it with another.
+            Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            channel = partial.getFileSystem().supportedFileAttributeViews().contains("posix")
+                    ? FileChannel.open(partial, options, PosixFilePermissions.asFileAttribute(ONLY_FOR_OWNER))
+                    : FileChannel.open(partial, options);
         }
 
         @Override
