@@ -44,7 +44,7 @@ record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCal
             ClusterReport report =
                     ClusterReport.of(workers.any(pods, client -> client.admin().status()));
             return new ObservedCluster(pods, Optional.of(report), "", rollout, specFails);
-        } catch (TrivetException | IllegalStateException silence) {
+        } catch (TrivetException | IllegalStateException | IllegalArgumentException silence) {
             return new ObservedCluster(pods, Optional.empty(), silence.getMessage(), rollout, specFails);
         }
     }

@@ -17,7 +17,8 @@ public interface TrivetAdmin {
 
     /** Returns the main fields of {@link #cluster()} as a record. */
     default Future<ClusterStatus> status() {
-        return cluster().map(json -> ClusterStatus.of(json.getMap()));
+        // Decoding turns nested JsonObjects into the maps that the record reads.
+        return cluster().map(json -> ClusterStatus.of(new JsonObject(json.toBuffer()).getMap()));
     }
 
     /** Checks the cluster as {@code trivet doctor} does. This takes up to two seconds, and changes nothing. */

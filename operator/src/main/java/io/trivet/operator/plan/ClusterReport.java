@@ -43,6 +43,10 @@ public record ClusterReport(
     }
 
     public static ClusterReport of(ClusterStatus status) {
+        // Such a cluster would look healthy and empty, and the operator would delete disks without a drain.
+        if (status.id().isEmpty() || status.partitions().count() == 0 || status.replicas() == 0) {
+            throw new IllegalArgumentException("A worker's status of the cluster is incomplete.");
+        }
         List<ClusterStatus.Versions> live = status.nodes().stream()
                 .filter(node -> node.status().equals("UP"))
                 .map(Node::versions)

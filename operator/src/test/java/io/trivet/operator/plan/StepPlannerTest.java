@@ -2,6 +2,7 @@ package io.trivet.operator.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.operator.manifest.TestResources;
@@ -104,6 +105,12 @@ final class StepPlannerTest {
     void allowsOnlyEvictionsThatCostNoQuorum(String title, String differences, boolean ready, boolean unready) {
         EvictionPolicy policy = EvictionPolicy.of(observe(4, parse(differences)));
         assertEquals(List.of(ready, unready), List.of(policy.objection().isEmpty(), policy.unreadyMayGo()));
+    }
+
+    @Test
+    void anIncompleteStatusIsNotTakenForAnEmptyCluster() {
+        ClusterStatus incomplete = ClusterStatus.of(Map.of("nodes", List.of()));
+        assertThrows(IllegalArgumentException.class, () -> ClusterReport.of(incomplete));
     }
 
     @Test
