@@ -167,6 +167,7 @@ public final class RequestQueue {
     }
 
     private void startWaiting() {
+        // Every request ends here, so the usual case should not allocate the lambdas below.
         if (waiting.isEmpty()) {
             return;
         }
