@@ -22,6 +22,13 @@ import java.util.function.Consumer;
 final class CommitPipeline {
 
     static final int MAX_IN_FLIGHT = 2;
+
+    /**
+     * PostgreSQL runs one statement after the other, so a second one in flight saves only a round trip. But later
+     * writes cannot join it, and wait for one more commit. That is the greater loss if commits take longer than this.
+     */
+    private static final long SLOW_COMMIT_MICROS = 30_000;
+
     private final Map<String, PreparedStatement> prepared;
     private final Fence fence;
     private final Scheduler scheduler;
@@ -62,7 +69,7 @@ final class CommitPipeline {
 
     void add(FencedStatement statement) {
         waiting.add(statement);
-        if (!flushing && sent.size() < MAX_IN_FLIGHT) {
+        if (!flushing && sent.size() < maxInFlight()) {
             flushing = true;
             scheduler.runAtEndOfTurn(this::flush);
         }
@@ -72,11 +79,16 @@ final class CommitPipeline {
         flushing = false;
         while (!closed
                 && !waiting.isEmpty()
-                && sent.size() < MAX_IN_FLIGHT
+                && sent.size() < maxInFlight()
                 && pacer.mayStart(this::flush)
                 && waiting.peek().tryPrepare()) {
             send(waiting.poll());
         }
+    }
+
+    private int maxInFlight() {
+        boolean nextMayGrow = waiting.size() == 1;
+        return nextMayGrow && counters.lastMicros > SLOW_COMMIT_MICROS ? 1 : MAX_IN_FLIGHT;
     }
 
     private void send(FencedStatement statement) {

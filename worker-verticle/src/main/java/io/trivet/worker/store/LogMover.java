@@ -19,7 +19,7 @@ final class LogMover {
     private static final long TICK_MILLIS = 250;
 
     /** A checkpoint rests three times as long as it works. At full speed, it would slow the commits down. */
-    private static final Cooldown REST = new Cooldown(3, 500);
+    private static final Cooldown REST = new Cooldown(3, 2_000);
 
     private final RowLog log;
     private final LogTable table;

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,10 @@ public final class PostgresStore implements ReplicaStorage {
     static final long MAX_LIST_BYTES = 1 << 20;
     /** A generous bound on the difference between the clocks of two leaders. */
     private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
+
+    private static final int COMMITS_PER_BACKGROUND_WRITE = 20;
+    private static final long MIN_BACKGROUND_PAUSE_MILLIS = 2_000;
+    private static final long MAX_BACKGROUND_PAUSE_MILLIS = 10_000;
 
     private final StoreContext context;
     private final int lane;
@@ -51,8 +56,9 @@ public final class PostgresStore implements ReplicaStorage {
         this.connections = connected.connections();
         this.fence = connected.fence();
         this.queries = new StoreQueries(connected, context, this::fail);
-        this.unsettled = new UnsettledKeys(queries, context.scheduler());
         this.pipeline = new CommitPipeline(connected.commits(), fence, context, this::fail);
+        this.unsettled = new UnsettledKeys(
+                queries, context.scheduler(), () -> backgroundPauseMillis(stats().lastCommitMicros()));
         this.acceptorStates = AcceptorStateTable.of(connected.acceptorStates(), this::isOwn);
         this.cleanup = new DroppedRowCleanup(
                 context.scheduler(),
@@ -84,6 +90,12 @@ public final class PostgresStore implements ReplicaStorage {
     /** Returns the lane's durable commit count, which is safe to announce to other workers. */
     public long commitCount() {
         return fence.commitCount();
+    }
+
+    /** Returns the time between two periodic writes. Each delays the clients' writes by one commit. */
+    public static long backgroundPauseMillis(long commitMicros) {
+        long millis = COMMITS_PER_BACKGROUND_WRITE * TimeUnit.MICROSECONDS.toMillis(commitMicros);
+        return Math.max(MIN_BACKGROUND_PAUSE_MILLIS, Math.min(MAX_BACKGROUND_PAUSE_MILLIS, millis));
     }
 
     public Stats stats() {

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Tracks the keys of a lane that other replicas may lack.
@@ -37,13 +38,12 @@ final class UnsettledKeys {
     /** Sorts the records of all lanes. A starting worker needs this, because its number of lanes may have changed. */
     static final String SORT_ALL = "with o as (delete from written_keys returning *)\n" + INSERT_ENTRIES;
 
-    private static final long TICK_MILLIS = 2_000;
-
     /** A record waits this many ticks to be settled. */
     private static final int PATIENCE = 8;
 
     private final StoreQueries queries;
     private final Scheduler scheduler;
+    private final LongSupplier tickMillis;
     private final Map<Integer, Integer> uncheckedWrites = new HashMap<>();
     private final Set<Integer> newlySettled = new HashSet<>();
     private final ArrayDeque<Long> tickPositions = new ArrayDeque<>();
@@ -51,7 +51,8 @@ final class UnsettledKeys {
     private long sortedUpTo;
     private long position;
 
-    UnsettledKeys(StoreQueries queries, Scheduler scheduler) {
+    UnsettledKeys(StoreQueries queries, Scheduler scheduler, LongSupplier tickMillis) {
+        this.tickMillis = tickMillis;
         this.queries = queries;
         this.scheduler = scheduler;
     }
@@ -59,7 +60,7 @@ final class UnsettledKeys {
     /** The ticks end with the first failure, which closes the store. */
     void start() {
         scheduler.schedule(
-                TICK_MILLIS,
+                tickMillis.getAsLong(),
                 () -> sortUpTo(tickPositions.size() < PATIENCE ? 0 : tickPositions.remove())
                         .onSuccess(newest -> {
                             tickPositions.add(newest);
