@@ -110,7 +110,7 @@ final class Lane {
         StallDetectingStorage monitor = new StallDetectingStorage(
                 current.store,
                 environment.storeContext().scheduler(),
-                () -> Math.max(environment.tuning().stallMillis(), replicaClient.adaptiveTimeoutMillis()),
+                () -> Math.max(environment.tuning().stallMillis(), replicaClient.expectedCommitMillis()),
                 current);
         current.monitor = Optional.of(monitor);
         LaneReplicas.open(replicaEnvironment(worker), monitor, environment::owns)

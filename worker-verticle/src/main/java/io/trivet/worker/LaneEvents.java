@@ -117,6 +117,7 @@ final class LaneEvents implements ConsensusListener {
     @Override
     public void onVerified(int partition, Ballot ballot) {
         watchFeed.onVerified(partition);
+        LOG.debug("Verified partition {}", partition);
     }
 
     @Override

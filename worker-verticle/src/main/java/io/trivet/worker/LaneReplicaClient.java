@@ -3,6 +3,7 @@ package io.trivet.worker;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaLatency;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
@@ -31,7 +32,7 @@ final class LaneReplicaClient implements ReplicaClient {
 
     private final AddressLookup directory;
     private final Scheduler scheduler;
-    private final ReplicaLatency latency = new ReplicaLatency();
+    private final ReplicaLatency latency;
     private final Map<Sent, Long> unanswered = new HashMap<>();
     private final long timeoutMillis;
     private Optional<RpcEndpoint> endpoint = Optional.empty();
@@ -55,6 +56,7 @@ final class LaneReplicaClient implements ReplicaClient {
         this.scheduler = scheduler;
         this.directory = directory;
         this.timeoutMillis = timeoutMillis;
+        this.latency = new ReplicaLatency(scheduler, directory::roundTrips);
     }
 
     /** Breaks a construction cycle: the endpoint delivers requests to the lane, and the lane sends through it. */
@@ -98,7 +100,16 @@ final class LaneReplicaClient implements ReplicaClient {
 
     @Override
     public long adaptiveTimeoutMillis() {
-        return latency.expectedMillis(scheduler.nowMillis());
+        return latency.expectedMillis();
+    }
+
+    @Override
+    public long responsesFrom(int worker) {
+        return latency.responsesFrom(worker);
+    }
+
+    long expectedCommitMillis() {
+        return latency.expectedCommitMillis();
     }
 
     /** The first probe may be lost on a connection that has just broken. The second can use a newly found relay. */
@@ -132,25 +143,11 @@ final class LaneReplicaClient implements ReplicaClient {
         long timeLimit = call.heapBytes() > KeyState.Content.LARGE_BYTES
                 ? Math.min(timeoutMillis, LARGE_TIMEOUT_MILLIS)
                 : timeoutMillis;
-        long sentAt = scheduler.nowMillis();
         return directory
                 .laneAddress(worker, request.partition())
                 .flatMap(address -> endpoint.map(from -> from.send(address, call, timeLimit)))
+                .map(sent -> latency.measure(worker, request, sent))
                 .orElseGet(() -> Future.failedFuture("worker " + worker + " is not reachable"))
-                .map(response -> {
-                    if (!isScan(request)) {
-                        long now = scheduler.nowMillis();
-                        // Distance is not load.
-                        latency.record(Math.min(now, sentAt + roundTrips().millisTo(worker)), now);
-                    }
-                    return ((RpcResponse.FromReplica) response).response();
-                });
-    }
-
-    /** A scan waits for other scans, so its duration says nothing about the replica. */
-    private static boolean isScan(ReplicaRequest request) {
-        return request instanceof ReplicaRequest.Digest
-                || request instanceof ReplicaRequest.ListKeys
-                || request instanceof ReplicaRequest.Settle;
+                .map(response -> ((RpcResponse.FromReplica) response).response());
     }
 }

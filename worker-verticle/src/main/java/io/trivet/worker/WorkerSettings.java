@@ -81,7 +81,7 @@ record WorkerSettings(
                     time -> time.toMillis() >= 50 && time.toMillis() <= 10_000, "a duration from 50ms to 10s"),
             "300ms",
             "If PostgreSQL answers no write or no read for this long, other workers become leaders."
-                    + " Raise it on slow disks.");
+                    + " The limit grows by itself while most workers are slow. Raise it if single disks often pause.");
     private static final Setting<Integer> PARTITION_CACHE_KEYS = Setting.of(
             "PARTITION_CACHE_KEYS",
             SettingType.integer(100, 10_000_000),

@@ -11,13 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Measures the {@link RoundTrips} to the workers of other zones, also while the cluster is idle. It takes the fastest
- * of the recent pings to a zone, because that ping has waited least for a busy node.
+ * of the recent pings to a zone, because that ping has waited least for a busy node. Heartbeats tell the commit times.
  */
 final class RoundTripMeter {
     static final long INTERVAL_MILLIS = 1_000;
@@ -28,6 +29,12 @@ final class RoundTripMeter {
 
     /** The fixed timeouts already cover the round trips within a region. */
     private static final long CLOSE_MILLIS = 5;
+
+    /** The fixed timeouts also cover commits that take this long. */
+    private static final long HEALTHY_COMMIT_MILLIS = 20;
+
+    /** Several such commits still end within the default timeout of a request. */
+    private static final long MAX_COMMIT_MILLIS = 1_000;
 
     private final NodeList nodeList;
     private final Scheduler scheduler;
@@ -69,7 +76,19 @@ final class RoundTripMeter {
             }
             measure(workers.get(Math.floorMod(turn, workers.size())), recent);
         });
-        nodeList.setRoundTrips(new RoundTrips(distant));
+        nodeList.setRoundTrips(new RoundTrips(distant, commitMillis()));
+    }
+
+    /** Takes the median, so that one slow database does not become the measure for itself. */
+    private long commitMillis() {
+        List<Long> millis = nodeList.liveNodes().stream()
+                .filter(node -> node.heartbeat().node().number().isPresent())
+                .map(node ->
+                        TimeUnit.MICROSECONDS.toMillis(node.heartbeat().store().commitMicros()))
+                .sorted()
+                .toList();
+        long median = millis.isEmpty() ? 0 : millis.get((millis.size() - 1) / 2);
+        return Math.max(0, Math.min(MAX_COMMIT_MILLIS, median) - HEALTHY_COMMIT_MILLIS);
     }
 
     /** A lost ping leaves no sample. Heartbeats reveal that failure. */

@@ -1,12 +1,15 @@
 package io.trivet.core.routing;
 
+import io.trivet.core.Scheduler;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Adapts the timeout of an attempt to a multiple of the recent 99th-percentile latency, within bounds.
  *
  * <p>The upper bound rises with the median. If half of all responses are slow, the cluster is overloaded rather than
- * frozen, and failovers would only add load.
+ * frozen, and failovers would only add load. That holds only for a moment: the slow responses of a cluster that has
+ * just started must not delay its first failover.
  */
 final class AttemptTimeout {
     private static final int WINDOW = 256;
@@ -16,18 +19,28 @@ final class AttemptTimeout {
     private static final int MEDIAN_FACTOR = 4;
     private static final long MAX_MILLIS_UNDER_LOAD = 2_000;
 
+    private static final long RECENT_MILLIS = 3_000;
+
+    /** The first timeouts of a frozen worker must not pass for a slow cluster. */
+    private static final int MIN_RECENT = 8;
+
+    private final Scheduler scheduler;
     private final GatewaySettings.Attempts settings;
     private final long[] latencies = new long[WINDOW];
+    private final long[] recordedAt = new long[WINDOW];
     private int recorded;
+    private long slowUntil;
     private long millis;
 
-    AttemptTimeout(GatewaySettings.Attempts settings) {
+    AttemptTimeout(GatewaySettings.Attempts settings, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.settings = settings;
         this.millis = settings.maxMillis();
     }
 
     void record(long latencyMillis) {
         latencies[recorded % WINDOW] = latencyMillis;
+        recordedAt[recorded % WINDOW] = scheduler.nowMillis();
         recorded++;
         if (recorded == 2 * WINDOW) {
             recorded = WINDOW;
@@ -38,6 +51,9 @@ final class AttemptTimeout {
     }
 
     long millis(boolean failover) {
+        if (millis > settings.maxMillis() && scheduler.nowMillis() > slowUntil) {
+            refresh();
+        }
         return failover ? millis + settings.failoverExtraMillis() : millis;
     }
 
@@ -46,15 +62,23 @@ final class AttemptTimeout {
      * dead leader.
      */
     long millisWithin(long operationMillis, boolean failover) {
-        return failover ? millis(true) : Math.min(millis, Math.max(settings.minMillis(), operationMillis / 2));
+        return failover ? millis(true) : Math.min(millis(false), Math.max(settings.minMillis(), operationMillis / 2));
     }
 
     private void refresh() {
         long[] sorted = Arrays.copyOf(latencies, Math.min(recorded, WINDOW));
         Arrays.sort(sorted);
         long p99 = sorted[(sorted.length * 99 + 99) / 100 - 1];
-        long upperBound = Math.max(
-                settings.maxMillis(), Math.min(MAX_MILLIS_UNDER_LOAD, MEDIAN_FACTOR * sorted[sorted.length / 2]));
+        long now = scheduler.nowMillis();
+        long[] recent = IntStream.range(0, sorted.length)
+                .filter(i -> now - recordedAt[i] <= RECENT_MILLIS)
+                .mapToLong(i -> latencies[i])
+                .sorted()
+                .toArray();
+        long median = recent.length < MIN_RECENT ? 0 : recent[recent.length / 2];
+        long upperBound = Math.max(settings.maxMillis(), Math.min(MAX_MILLIS_UNDER_LOAD, MEDIAN_FACTOR * median));
+        slowUntil = now + RECENT_MILLIS / 2;
+
         long wanted = Math.min(p99, upperBound) * settings.factor();
         millis = Math.max(settings.minMillis(), Math.min(upperBound, wanted));
     }

@@ -31,6 +31,7 @@ final class OperationDriver {
     private static final int BYTES_PER_ATTEMPT_TIMEOUT = 128 << 10;
 
     private static final long MAX_TRANSFER_MILLIS = 2_500;
+    private static final int COMMITS_PER_WRITE = 3;
 
     private final Gateway gateway;
     private final GatewayRequest operation;
@@ -87,7 +88,12 @@ final class OperationDriver {
         long transferMillis = Math.min(
                 MAX_TRANSFER_MILLIS,
                 gateway.attemptTimeout.millis(false) * operation.action().largeBytes() / BYTES_PER_ATTEMPT_TIMEOUT);
-        long workMillis = gateway.attemptTimeout.millisWithin(timeoutMillis, route.failover());
+        long diskMillis = operation.isRead()
+                ? 0
+                : COMMITS_PER_WRITE * gateway.roundTrips().commitMillis();
+        long workMillis = Math.max(
+                gateway.attemptTimeout.millisWithin(timeoutMillis, route.failover()),
+                Math.min(diskMillis, timeoutMillis / 2));
         long distanceMillis = gateway.distanceMillis(route.worker(), route.failover());
         schedule(workMillis + transferMillis + distanceMillis, () -> onTimeout(attempt));
         awaited = Optional.of(attempt);

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The network's round trips from this node to distant workers. Timeouts add them, so that a distant worker does not
- * look frozen or overloaded. Safety does not depend on them.
+ * The network's round trips from this node to distant workers, and the time that slow disks add to a commit. Timeouts
+ * add them, so that neither distance nor slow disks look like a failure or overload. Safety does not depend on them.
  */
 public final class RoundTrips {
     /** All workers are close. */
@@ -16,8 +16,14 @@ public final class RoundTrips {
 
     private final Map<Integer, Long> millisByWorker;
     private final long longestMillis;
+    private final long commitMillis;
 
     public RoundTrips(Map<Integer, Long> millisByWorker) {
+        this(millisByWorker, 0);
+    }
+
+    public RoundTrips(Map<Integer, Long> millisByWorker, long commitMillis) {
+        this.commitMillis = commitMillis;
         this.millisByWorker = new TreeMap<>(millisByWorker);
         this.longestMillis = millisByWorker.values().stream().reduce(0L, Math::max);
     }
@@ -39,5 +45,10 @@ public final class RoundTrips {
     /** Also estimates the round trips between other workers, which this node cannot measure. */
     public long longestMillis() {
         return longestMillis;
+    }
+
+    /** Returns how much longer than on a healthy disk a commit takes on most workers. */
+    public long commitMillis() {
+        return commitMillis;
     }
 }

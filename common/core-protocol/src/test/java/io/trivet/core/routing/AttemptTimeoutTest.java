@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class AttemptTimeoutTest {
     private final GatewayFixture fixture = new GatewayFixture();
-    private final AttemptTimeout timeout = new AttemptTimeout(new GatewaySettings.Attempts(50, 200, 3, 150));
+    private final AttemptTimeout timeout =
+            new AttemptTimeout(new GatewaySettings.Attempts(50, 200, 3, 150), fixture.scheduler);
 
     private void record(int times, long latency) {
         for (int i = 0; i < times; i++) {
@@ -51,6 +52,15 @@ class AttemptTimeoutTest {
         assertEquals(2_000, timeout.millis(false));
         record(256, 10);
         assertEquals(50, timeout.millis(false));
+    }
+
+    @Test
+    void forgetsThatAnIdleClusterWasSlowAtItsStart() {
+        record(256, 300);
+
+        fixture.scheduler.advance(4_000);
+
+        assertEquals(200, timeout.millis(false));
     }
 
     @Test

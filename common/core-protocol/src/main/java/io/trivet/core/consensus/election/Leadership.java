@@ -149,7 +149,7 @@ public final class Leadership {
             end("transferred to worker " + to, to);
             transferred.tryComplete();
         });
-        env.scheduler().schedule(settings().times().prepareTimeoutMillis(), () -> {
+        env.scheduler().schedule(env.prepareTimeoutMillis(), () -> {
             resume();
             transferred.tryFail("running operations did not finish in time");
         });

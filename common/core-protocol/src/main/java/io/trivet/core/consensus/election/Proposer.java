@@ -57,7 +57,7 @@ public final class Proposer {
     }
 
     private Future<Void> collectPromises(WorkerSet targets, Map<Integer, Ballot> previous, BooleanSupplier isEnough) {
-        long timeoutMillis = env.settings().times().prepareTimeoutMillis();
+        long timeoutMillis = env.prepareTimeoutMillis();
         return RetryingRequest.send(this, targets, prepareRequest(), timeoutMillis, (worker, response) -> {
             previous.put(worker, ((ReplicaResponse.Promised) response).previous());
             return isEnough.getAsBoolean();

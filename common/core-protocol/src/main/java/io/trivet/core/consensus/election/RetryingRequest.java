@@ -58,6 +58,14 @@ public final class RetryingRequest {
         return new RetryingRequest(proposer, targets, targets, request, timeoutMillis, listener, delayMillis).start();
     }
 
+    /** Asks the {@code first} replicas, and all others only with the resends. */
+    public static Future<Void> sendInTurn(
+            Proposer proposer, WorkerSet first, ReplicaRequest request, long timeoutMillis, Listener listener) {
+        long delayMillis = proposer.env().resendMillis(first);
+        return new RetryingRequest(proposer, first, proposer.replicas(), request, timeoutMillis, listener, delayMillis)
+                .start();
+    }
+
     /**
      * Sends an expensive request. Resends are rare, because they would overload a slow replica. Only the {@code first}
      * replicas get the initial request, while resends go to all targets.
@@ -106,10 +114,7 @@ public final class RetryingRequest {
                 selection,
                 settings.limits().pageSize());
         return sendBulkToOne(
-                        proposer,
-                        proposer.env().self(),
-                        request,
-                        settings.times().prepareTimeoutMillis())
+                        proposer, proposer.env().self(), request, proposer.env().prepareTimeoutMillis())
                 .map(ReplicaResponse.KeyPage.class::cast);
     }
 

@@ -26,6 +26,10 @@ final class AcceptRound {
     private final Proposer proposer;
     private final KeyQueue queue;
     private final Row row;
+
+    /** One object for all resends. The client recognizes it, and does not repeat it to a replica that is only slow. */
+    private final ReplicaRequest accept;
+
     private final Promise<Void> chosen = Promise.promise();
     private WorkerSet stored = WorkerSet.empty();
     private Scheduler.Cancellable timer = () -> {};
@@ -40,6 +44,7 @@ final class AcceptRound {
         this.proposer = leadership.proposer();
         this.queue = queue;
         this.row = row;
+        this.accept = proposer.acceptRequest(queue.key(), row);
     }
 
     Future<Void> start(String reason) {
@@ -54,7 +59,6 @@ final class AcceptRound {
     }
 
     private void sendToMissing(long delayMillis, long deadlineMillis) {
-        ReplicaRequest accept = proposer.acceptRequest(queue.key(), row);
         for (int i = 0; i < proposer.replicas().size(); i++) {
             int worker = proposer.replicas().get(i);
             if (!stored.contains(worker)) {

@@ -90,7 +90,8 @@ final class KeyBatch {
 
     /** An intent keeps its row in the cache. Some memory must remain to load the anchor that ends it. */
     private boolean hasNoRoomFor(TransactionStep step) {
-        return step instanceof TransactionStep.WriteIntent
+        return step instanceof TransactionStep.WriteIntent claim
+                && writes.state().content().length() <= claim.maxStoredBytes()
                 && intent().isEmpty()
                 && writes.state().variableBytes() + step.valueBytes() > KeyLearner.SMALL_VALUE_BYTES
                 && memory.isExceeded();

@@ -38,11 +38,6 @@ public record ConsensusSettings(Times times, Limits limits) {
                 PROBE_TIMEOUT_MILLIS,
                 Maintenance.DEFAULT,
                 Retention.DEFAULT);
-
-        /** Returns how long an operation waits for an intent. A longer wait would make its gateway start a failover. */
-        public long blockedMillis() {
-            return Math.max(1, probeTimeoutMillis / 4);
-        }
     }
 
     /**

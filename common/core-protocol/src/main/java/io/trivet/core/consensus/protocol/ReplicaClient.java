@@ -21,6 +21,11 @@ public interface ReplicaClient {
         return 0;
     }
 
+    /** Returns a number that grows with each response of this worker. */
+    default long responsesFrom(int worker) {
+        return 0;
+    }
+
     /** Whether the worker is known to be unreachable right now. */
     default boolean isUnreachable(int worker) {
         return false;

@@ -42,6 +42,16 @@ public record ReplicaEnvironment(
         return withDistance(Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis()));
     }
 
+    /** Returns how long an election, or a request of background work, waits for its responses. */
+    public long prepareTimeoutMillis() {
+        return settings.times().prepareTimeoutMillis() + client.adaptiveTimeoutMillis();
+    }
+
+    /** Returns how long an operation waits for an intent. A longer wait would make its gateway start a failover. */
+    public long blockedMillis() {
+        return Math.max(1, Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis()) / 4);
+    }
+
     /** Adds the round trip to the most distant worker. */
     public long withDistance(long millis) {
         return millis + client.roundTrips().longestMillis();

@@ -10,11 +10,12 @@ import io.vertx.core.Promise;
  * Checks whether a suspected leader still leads, before a failover replaces it (R13).
  *
  * <p>It sends two probes: the leader answers one immediately, and the other after a quorum has confirmed its ballot. A
- * silent leader is replaced quickly. A busy leader gets more time, because a failover would add to the load.
+ * silent leader is replaced quickly. A busy leader gets more time, because a failover would add to the load. A leader
+ * is busy if it has answered the first probe, or still answers other requests of this lane.
  */
 final class LeaderProbe {
-    /** Multiplies the timeout for a leader that has answered the first probe. */
-    private static final int BUSY_LEADER_FACTOR = 5;
+    /** Multiplies the timeout for a leader that is busy. */
+    private static final int BUSY_LEADER_FACTOR = 10;
 
     /** After a burst of writes, the answer of a distant leader waits until TCP has widened its window. */
     private static final int BURST_ROUND_TRIPS = 2;
@@ -23,7 +24,6 @@ final class LeaderProbe {
     private final int partition;
     private final int leader;
     private final Promise<Boolean> stillLeading = Promise.promise();
-    private boolean responsive;
 
     LeaderProbe(ReplicaEnvironment env, int partition, int leader) {
         this.env = env;
@@ -36,22 +36,29 @@ final class LeaderProbe {
         if (env.client().isUnreachable(leader)) {
             return Future.succeededFuture(false);
         }
-        long timeoutMillis = env.probeTimeoutMillis()
-                + BURST_ROUND_TRIPS * env.client().roundTrips().millisTo(leader);
+        Runnable giveUp = () -> stillLeading.tryComplete(false);
+        SilenceTimer silence = new SilenceTimer(
+                env.scheduler(), this::timeoutMillis, () -> env.client().responsesFrom(leader), giveUp);
+        SilenceTimer proof =
+                new SilenceTimer(env.scheduler(), () -> BUSY_LEADER_FACTOR * timeoutMillis(), () -> 0, giveUp);
+        silence.start();
+        proof.start();
         probe(false).onSuccess(leads -> {
-            responsive = leads;
+            silence.cancel();
             if (!leads) {
-                stillLeading.tryComplete(false);
+                giveUp.run();
             }
         });
         probe(true).onSuccess(stillLeading::tryComplete);
-        env.scheduler().schedule(timeoutMillis, () -> {
-            if (!responsive) {
-                stillLeading.tryComplete(false);
-            }
+        return stillLeading.future().onComplete(known -> {
+            silence.cancel();
+            proof.cancel();
         });
-        env.scheduler().schedule(BUSY_LEADER_FACTOR * timeoutMillis, () -> stillLeading.tryComplete(false));
-        return stillLeading.future();
+    }
+
+    private long timeoutMillis() {
+        return env.probeTimeoutMillis()
+                + BURST_ROUND_TRIPS * env.client().roundTrips().millisTo(leader);
     }
 
     private Future<Boolean> probe(boolean needsQuorum) {

@@ -26,6 +26,8 @@ final class PartitionReplica {
     private final Acceptor acceptor;
     private final BallotGenerator ballots;
     private Optional<Leader> leader = Optional.empty();
+    private Future<Boolean> probe = Future.succeededFuture();
+    private int probedLeader;
     private int preferredLeader;
     private int successor = Rejected.NO_HINT;
     private boolean closed;
@@ -93,7 +95,12 @@ final class PartitionReplica {
 
     /** Starts an election only if the known leader fails the probe, and no other worker has started one meanwhile. */
     private Future<OperationResponse> failOver(OperationRequest request, int known) {
-        return new LeaderProbe(env, partition, known).run().compose(stillLeading -> {
+        // On a busy cluster, a probe for each late operation would add much load.
+        if (probe.isComplete() || probedLeader != known) {
+            probedLeader = known;
+            probe = new LeaderProbe(env, partition, known).run();
+        }
+        return probe.compose(stillLeading -> {
             int newest = mayLead() ? knownLeader() : Rejected.NO_HINT;
             boolean replaced = newest != known && newest != Rejected.NO_HINT;
             boolean elsewhere = (stillLeading || replaced) && leader.isEmpty();

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -30,21 +31,25 @@ public final class StallDetectingStorage implements ReplicaStorage {
         void onRecovered();
     }
 
+    /** Large values make PostgreSQL create new files, which can take as long as a stall. */
+    private static final int LARGE_COMMIT_FACTOR = 4;
+
     private final ReplicaStorage storage;
     private final Scheduler scheduler;
-    private final LongSupplier stallMillis;
     private final Listener listener;
     // Reads use another connection, so their progress says nothing about commits.
-    private final Progress commits = new Progress();
-    private final Progress reads = new Progress();
+    private final Progress commits;
+    private final Progress reads;
+    private int largeCommits;
     private boolean lost;
 
     public StallDetectingStorage(
             ReplicaStorage storage, Scheduler scheduler, LongSupplier stallMillis, Listener listener) {
         this.storage = storage;
         this.scheduler = scheduler;
-        this.stallMillis = stallMillis;
         this.listener = listener;
+        this.commits = new Progress(() -> (largeCommits > 0 ? LARGE_COMMIT_FACTOR : 1) * stallMillis.getAsLong());
+        this.reads = new Progress(stallMillis);
     }
 
     public boolean isStalled() {
@@ -58,7 +63,20 @@ public final class StallDetectingStorage implements ReplicaStorage {
 
     @Override
     public Future<CommitResult> commit(Write write) {
-        return commits.watch(() -> storage.commit(write));
+        if (!hasLargeRow(write)) {
+            return commits.watch(() -> storage.commit(write));
+        }
+        largeCommits++;
+        return commits.watch(() -> storage.commit(write)).andThen(done -> largeCommits--);
+    }
+
+    private static boolean hasLargeRow(Write write) {
+        for (Row.Entry entry : write.rows()) {
+            if (entry.row().state().variableBytes() > KeyState.Content.LARGE_BYTES) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A verified leader learns keys from its own database alone, while the other replicas keep confirming it. */
@@ -118,22 +136,28 @@ public final class StallDetectingStorage implements ReplicaStorage {
 
     /** Watches the pending calls of one kind. */
     private final class Progress {
+        private final SilenceTimer timer;
         private int pending;
-        private long lastProgressMillis;
-        private boolean checkScheduled;
+        private long changes;
+        private boolean timing;
         private boolean stalled;
+
+        Progress(LongSupplier limitMillis) {
+            this.timer = new SilenceTimer(scheduler, limitMillis, () -> changes, this::onSilence);
+        }
 
         <T> Future<T> watch(Supplier<Future<T>> call) {
             if (pending++ == 0) {
-                lastProgressMillis = scheduler.nowMillis();
-                scheduleCheck();
+                changes++;
             }
+            startTimer();
             return reportFailure(call.get()).onSuccess(done -> onCompleted());
         }
 
         private void onCompleted() {
             pending--;
-            lastProgressMillis = scheduler.nowMillis();
+            changes++;
+            startTimer();
             if (stalled) {
                 stalled = false;
                 if (!isStalled()) {
@@ -142,26 +166,23 @@ public final class StallDetectingStorage implements ReplicaStorage {
             }
         }
 
-        private void scheduleCheck() {
-            if (!checkScheduled) {
-                checkScheduled = true;
-                scheduler.schedule(stallMillis.getAsLong(), this::checkForStall);
+        /** The timer outlives the calls, because a busy lane would otherwise start and cancel it for each of them. */
+        private void startTimer() {
+            if (!timing && pending > 0) {
+                timing = true;
+                timer.start();
             }
         }
 
-        private void checkForStall() {
-            checkScheduled = false;
-            if (pending == 0 || lost) {
-                return;
-            }
-            if (scheduler.nowMillis() - lastProgressMillis >= stallMillis.getAsLong()) {
+        private void onSilence() {
+            timing = false;
+            if (pending > 0 && !lost) {
                 boolean known = isStalled();
                 stalled = true;
                 if (!known) {
                     listener.onStalled();
                 }
             }
-            scheduleCheck();
         }
     }
 }

@@ -37,8 +37,14 @@ class LeaderProbeTest {
         public long adaptiveTimeoutMillis() {
             return adaptiveTimeoutMillis;
         }
+
+        @Override
+        public long responsesFrom(int worker) {
+            return otherResponses;
+        }
     };
     private boolean unreachable;
+    private long otherResponses;
     private long adaptiveTimeoutMillis;
 
     private Future<Boolean> startProbe() {
@@ -84,8 +90,21 @@ class LeaderProbeTest {
     void eventuallyGivesUpOnABusyLeader() {
         Future<Boolean> probe = startProbe();
         firstResponse.complete(LEADING);
-        scheduler.advance(4 * TIMEOUT_MILLIS);
+        scheduler.advance(9 * TIMEOUT_MILLIS);
         assertFalse(probe.isComplete());
+        scheduler.advance(TIMEOUT_MILLIS);
+        assertFalse(probe.result());
+    }
+
+    @Test
+    void aLeaderIsNotSilentWhileItAnswersOtherRequests() {
+        Future<Boolean> probe = startProbe();
+        for (int i = 0; i < 8; i++) {
+            otherResponses++;
+            scheduler.advance(TIMEOUT_MILLIS / 2);
+        }
+        assertFalse(probe.isComplete());
+
         scheduler.advance(TIMEOUT_MILLIS);
         assertFalse(probe.result());
     }

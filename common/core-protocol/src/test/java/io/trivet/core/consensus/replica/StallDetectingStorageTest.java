@@ -144,6 +144,17 @@ class StallDetectingStorageTest {
     }
 
     @Test
+    void aLargeValueGetsMoreTime() {
+        store.hold();
+        monitored.commit(write(P, entry("k", 1, 1, "v".repeat(1 << 20))));
+        scheduler.advance(3 * STALL_MILLIS);
+        assertEquals(List.of(), events);
+
+        scheduler.advance(STALL_MILLIS);
+        assertEquals(List.of("stalled"), events);
+    }
+
+    @Test
     void aQuietStoreDoesNotStall() {
         commit();
         scheduler.advance(10 * STALL_MILLIS);

@@ -1,0 +1,126 @@
+package io.trivet.core.consensus.protocol;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.topology.RoundTrips;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Measures how slow the other replicas are at the moment, as seen by one lane. The lane's time limits follow this
+ * estimate. If all responses are slow, replacing leaders or resending requests would only add load.
+ */
+public final class ReplicaLatency {
+    private static final long WINDOW_MILLIS = 1_000;
+    private static final int MEAN_MULTIPLIER = 5;
+    private static final long MAX_EXPECTED_MILLIS = 2_000;
+
+    /** A write waits for the running commit, for its own commit, and sometimes for those of background work. */
+    private static final int COMMITS = 4;
+
+    /** A slower response comes from a replica that was frozen, and says nothing about load. */
+    private static final long MAX_SAMPLE_MILLIS = 4_000;
+
+    private final Scheduler scheduler;
+    private final Supplier<RoundTrips> roundTrips;
+    private final Map<Integer, long[]> responses = new HashMap<>();
+    private Window current = new Window(Long.MIN_VALUE / 2);
+    private Window previous = current;
+    private long lastWriteSentAt;
+    private long writeWaitStart;
+    private boolean awaitsWrite;
+
+    private static final class Window {
+        private final long start;
+        private long millis;
+        private int responses;
+        private long longestWriteWait;
+
+        Window(long start) {
+            this.start = start;
+        }
+    }
+
+    public ReplicaLatency(Scheduler scheduler, Supplier<RoundTrips> roundTrips) {
+        this.scheduler = scheduler;
+        this.roundTrips = roundTrips;
+    }
+
+    /** Call this when a request to another worker has been sent. */
+    public <T> Future<T> measure(int worker, ReplicaRequest request, Future<T> response) {
+        long sentAt = scheduler.nowMillis();
+        if (isWrite(request)) {
+            if (writeWaitMillis(sentAt) == 0) {
+                writeWaitStart = sentAt;
+            }
+            awaitsWrite = true;
+            lastWriteSentAt = sentAt;
+        }
+        return response.onSuccess(answer -> record(worker, request, sentAt));
+    }
+
+    private void record(int worker, ReplicaRequest request, long sentAt) {
+        long now = advance();
+        responses.computeIfAbsent(worker, first -> new long[1])[0]++;
+        if (isScan(request) || now - sentAt >= MAX_SAMPLE_MILLIS) {
+            return;
+        }
+        // Distance is not load.
+        current.millis += Math.max(0, now - sentAt - roundTrips.get().millisTo(worker));
+        current.responses++;
+        if (isWrite(request)) {
+            current.longestWriteWait = Math.max(current.longestWriteWait, writeWaitMillis(now));
+            writeWaitStart = now;
+            awaitsWrite &= sentAt < lastWriteSentAt;
+        }
+    }
+
+    /** Returns a number that grows with each response of this worker. */
+    public long responsesFrom(int worker) {
+        return responses.containsKey(worker) ? responses.get(worker)[0] : 0;
+    }
+
+    /** Returns the time within which a healthy replica responds at the current load. It is 0 on an idle cluster. */
+    public long expectedMillis() {
+        advance();
+        long mean = (current.millis + previous.millis) / Math.max(1, current.responses + previous.responses);
+        return Math.min(MAX_EXPECTED_MILLIS, MEAN_MULTIPLIER * mean);
+    }
+
+    /**
+     * Returns how long the lane's own database may take before it is worse than the others. When all disks become slow
+     * at once, no response shows that yet. So the time counts too in which no other worker has confirmed any write.
+     */
+    public long expectedCommitMillis() {
+        long waitMillis = Math.max(writeWaitMillis(advance()), current.longestWriteWait);
+        long othersMillis = Math.max(waitMillis, previous.longestWriteWait)
+                - roundTrips.get().longestMillis();
+        long recentMillis = Math.max(expectedMillis(), Math.min(MAX_EXPECTED_MILLIS, COMMITS * othersMillis));
+        return Math.max(recentMillis, COMMITS * roundTrips.get().commitMillis());
+    }
+
+    private long writeWaitMillis(long now) {
+        return awaitsWrite && now - lastWriteSentAt < MAX_EXPECTED_MILLIS ? now - writeWaitStart : 0;
+    }
+
+    private long advance() {
+        long now = scheduler.nowMillis();
+        if (now - current.start >= WINDOW_MILLIS) {
+            previous = now - current.start < 2 * WINDOW_MILLIS ? current : new Window(now);
+            current = new Window(now);
+        }
+        return now;
+    }
+
+    private static boolean isWrite(ReplicaRequest request) {
+        return request instanceof ReplicaRequest.Accept || request instanceof ReplicaRequest.Prepare;
+    }
+
+    /** A scan waits for other scans, so its duration says nothing about the replica. */
+    private static boolean isScan(ReplicaRequest request) {
+        return request instanceof ReplicaRequest.Digest
+                || request instanceof ReplicaRequest.ListKeys
+                || request instanceof ReplicaRequest.Settle;
+    }
+}
