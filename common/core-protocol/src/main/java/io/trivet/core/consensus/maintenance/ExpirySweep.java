@@ -114,7 +114,7 @@ final class ExpirySweep {
     private Future<Void> probeAllReplicas() {
         if (replicaProbe.isEmpty()) {
             Proposer proposer = leadership.proposer();
-            long timeoutMillis = leadership.settings().times().prepareTimeoutMillis();
+            long timeoutMillis = leadership.env().prepareTimeoutMillis();
             replicaProbe = Optional.of(RetryingRequest.sendUntil(
                     proposer,
                     proposer.replicas(),

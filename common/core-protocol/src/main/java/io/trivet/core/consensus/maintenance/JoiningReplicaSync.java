@@ -72,7 +72,7 @@ final class JoiningReplicaSync {
         if (missing.isEmpty()) {
             return Future.succeededFuture();
         }
-        long timeoutMillis = leadership.settings().times().prepareTimeoutMillis();
+        long timeoutMillis = leadership.env().prepareTimeoutMillis();
         return RetryingRequest.send(
                 proposer,
                 missing,

@@ -40,7 +40,7 @@ final class KeyRepair {
         }
         ReplicaRequest confirm = proposer.confirmRequest();
         return RetryingRequest.sendToOne(
-                        proposer, worker, confirm, leadership.settings().times().prepareTimeoutMillis())
+                        proposer, worker, confirm, leadership.env().prepareTimeoutMillis())
                 .mapEmpty();
     }
 

@@ -19,7 +19,7 @@ import java.util.function.IntFunction;
 public final class LeaderMaintenance {
     private final Leadership leadership;
     private final KeyCache cache;
-    private final ScanThrottle comparisons;
+    private final ScanPacer pacer;
     private final IntFunction<KeyRepair> repairs;
     private final JoiningReplicaSync sync;
     private final AntiEntropy antiEntropy;
@@ -35,10 +35,10 @@ public final class LeaderMaintenance {
             Leadership leadership, KeyCache cache, SentRows sent, SharingCache sharing, ScanPacer pacer) {
         this.leadership = leadership;
         this.cache = cache;
-        this.comparisons = pacer.comparisons();
+        this.pacer = pacer;
         this.repairs = worker -> new KeyRepair(leadership, cache, sent.keys(), worker);
         this.sync = new JoiningReplicaSync(leadership, cache, sent.keys(), repairs, pacer.syncs());
-        this.antiEntropy = new AntiEntropy(leadership, cache, sent.missed(), repairs, comparisons);
+        this.antiEntropy = new AntiEntropy(leadership, cache, sent.missed(), repairs, pacer.comparisons());
         this.settledRows = new SettledRowMarker(leadership, sent.unsettled());
         this.sweep = new ExpirySweep(leadership, cache, sent.keys(), sharing);
         this.scrub = new Scrub(leadership, repairs, pacer);
@@ -48,6 +48,7 @@ public final class LeaderMaintenance {
     public void runSoon() {
         if (running) {
             rerunRequested = true;
+            pacer.dropEndedScans();
         } else {
             schedulePass(1);
         }
@@ -66,11 +67,15 @@ public final class LeaderMaintenance {
     private void runPass() {
         running = true;
         rerunRequested = false;
+        // Lists wait for a verification, so a failed one is repeated soon.
+        boolean verifies = !leadership.isVerified() && leadership.env().hasAcceptor();
         long intervalMillis = leadership.env().jittered(settings().intervalMillis());
+        long retryMillis = verifies ? Math.min(intervalMillis, leadership.env().probeTimeoutMillis()) : intervalMillis;
         // A failure needs no handling, because the next pass repeats the work.
         runMostUrgentTask().onFailure(leadership::reportIfBug).onComplete(result -> {
             running = false;
-            schedulePass(rerunRequested || result.succeeded() && isSyncReady() ? 1 : Math.max(1, intervalMillis));
+            long pauseMillis = result.succeeded() ? intervalMillis : retryMillis;
+            schedulePass(rerunRequested || result.succeeded() && isSyncReady() ? 1 : Math.max(1, pauseMillis));
         });
     }
 
@@ -84,7 +89,7 @@ public final class LeaderMaintenance {
             return Future.succeededFuture();
         }
         if (!leadership.isVerified() && leadership.env().hasAcceptor()) {
-            return new NewLeaderVerification(leadership, cache, comparisons).run();
+            return new NewLeaderVerification(leadership, cache, pacer.comparisons()).run();
         }
         if (sync.isDue()) {
             return sync.run();

@@ -20,7 +20,8 @@ import java.util.Optional;
  * <p>It runs a {@link ReplicaComparison} on a quorum. Rows that are equal on the whole quorum are chosen. Every other
  * key is learned and repaired locally. Keys that are written meanwhile stay cached until they are stored locally.
  *
- * <p>Joining replicas start empty and differ in every key, so they are left out if the others form a quorum.
+ * <p>Joining replicas start empty and differ in every key, so they are left out of the comparison. If the others form
+ * no joint quorum, every key is learned that has a row of the current epoch on any replica of the quorum (R17).
  */
 final class NewLeaderVerification {
     private final Leadership leadership;
@@ -38,9 +39,7 @@ final class NewLeaderVerification {
 
     Future<Void> run() {
         return findQuorum()
-                .compose(found -> new ReplicaComparison(
-                                leadership, throttle, proposer, preferVoters(answered), this::learn)
-                        .run())
+                .compose(found -> compareQuorum())
                 .compose(equal -> FutureSequence.<KeySelection>repeat(
                         KeySelection.Due.until(KeyState.INTENT_DUE_AT), this::loadIntents))
                 .map(done -> {
@@ -51,12 +50,32 @@ final class NewLeaderVerification {
                 });
     }
 
-    /** Waits until the local replica and a quorum have answered. */
+    private Future<Void> compareQuorum() {
+        WorkerSet filled = withoutJoining(answered);
+        if (proposer.isQuorum(filled)) {
+            return comparison(filled).run();
+        }
+        int epoch = proposer.config().epoch();
+        return comparison(filled)
+                .distrusting(epoch)
+                .run()
+                .compose(compared -> FutureSequence.forEach(
+                        answered.minus(filled).stream().boxed().toList(),
+                        joining -> comparison(WorkerSet.of(joining))
+                                .distrusting(epoch)
+                                .run()));
+    }
+
+    private ReplicaComparison comparison(WorkerSet workers) {
+        return new ReplicaComparison(leadership, throttle, proposer, workers, this::learn);
+    }
+
+    /** Waits until the local replica and a quorum have answered. Joining replicas are asked last. */
     private Future<Void> findQuorum() {
-        return RetryingRequest.sendBulk(
+        WorkerSet filled = withoutJoining(proposer.replicas());
+        return RetryingRequest.sendInTurn(
                 proposer,
-                preferVoters(proposer.replicas()),
-                proposer.replicas(),
+                proposer.isQuorum(filled) ? filled : proposer.replicas(),
                 proposer.confirmRequest(),
                 leadership.settings().times().quorumTimeoutMillis(),
                 (worker, response) -> {
@@ -65,10 +84,9 @@ final class NewLeaderVerification {
                 });
     }
 
-    private WorkerSet preferVoters(WorkerSet workers) {
-        WorkerSet others = workers.minus(
+    private WorkerSet withoutJoining(WorkerSet workers) {
+        return workers.minus(
                 proposer.config().joiningReplicas().without(leadership.env().self()));
-        return proposer.isQuorum(others) ? others : workers;
     }
 
     /** The leader must resolve these intents, and lists must not trust the stored rows of their keys (T10). */

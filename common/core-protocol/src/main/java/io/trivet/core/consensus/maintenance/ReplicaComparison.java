@@ -1,6 +1,7 @@
 package io.trivet.core.consensus.maintenance;
 
 import io.trivet.core.FutureSequence;
+import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.election.RetryingRequest;
@@ -12,11 +13,13 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,6 +40,7 @@ final class ReplicaComparison {
     private final Proposer proposer;
     private final WorkerSet workers;
     private final Function<Bytes, Future<Void>> onDifference;
+    private OptionalInt distrustedEpoch = OptionalInt.empty();
     private long scanMillis;
 
     ReplicaComparison(
@@ -50,6 +54,12 @@ final class ReplicaComparison {
         this.proposer = proposer;
         this.workers = workers;
         this.onDifference = onDifference;
+    }
+
+    /** Also names the keys whose equal rows are from this epoch. */
+    ReplicaComparison distrusting(int epoch) {
+        distrustedEpoch = OptionalInt.of(epoch);
+        return this;
     }
 
     /** Stops at the first failure. */
@@ -71,8 +81,8 @@ final class ReplicaComparison {
         return askAll(request, ReplicaResponse.RangeDigest.class).compose(digests -> {
             Optional<Bytes> last =
                     digests.stream().flatMap(digest -> digest.last().stream()).min(Bytes::compareTo);
-            Future<Void> compared =
-                    digests.stream().distinct().count() == 1 ? Future.succeededFuture() : compareKeys(from, last);
+            boolean equal = digests.stream().distinct().count() == 1 && distrustedEpoch.isEmpty();
+            Future<Void> compared = equal ? Future.succeededFuture() : compareKeys(from, last);
             return compared.map(last.map(Bytes::successor));
         });
     }
@@ -102,8 +112,31 @@ final class ReplicaComparison {
                     })
                     .onComplete(result -> scanMillis += leadership.nowMillis() - startMillis);
         };
-        return throttle.submit(proposer::hasEnded, !leadership.isVerified(), scan)
-                .map(responses);
+        if (leadership.isVerified()) {
+            return throttle.submit(proposer::hasEnded, false, scan).map(responses);
+        }
+        Promise<Void> page = Promise.promise();
+        failIfAReplicaIsSilent(page, leadership.env().probeTimeoutMillis());
+        throttle.submit(() -> proposer.hasEnded() || page.future().failed(), true, () -> {
+                    scan.get().onSuccess(page::tryComplete).onFailure(page::tryFail);
+                    return page.future();
+                })
+                .onFailure(page::tryFail);
+        return page.future().map(responses);
+    }
+
+    /** A page may take long. But if its replica has failed, the verification must start again with another quorum. */
+    private void failIfAReplicaIsSilent(Promise<Void> page, long afterMillis) {
+        long nextMillis =
+                Math.min(2 * afterMillis, leadership.settings().times().maxResendMillis());
+        Scheduler.Cancellable timer = leadership.env().scheduler().schedule(afterMillis, () -> {
+            // A long verification is worth a longer wait, because it would start again at its first key.
+            long timeoutMillis = 2 * leadership.env().probeTimeoutMillis() + scanMillis;
+            RetryingRequest.sendUntil(proposer, workers, proposer.confirmRequest(), timeoutMillis, workers::equals)
+                    .onSuccess(alive -> failIfAReplicaIsSilent(page, nextMillis))
+                    .onFailure(page::tryFail);
+        });
+        page.future().onComplete(done -> timer.cancel());
     }
 
     /** Compares the pages as far as all of them reach. Returns the key at which the next pages start. */
@@ -116,7 +149,7 @@ final class ReplicaComparison {
                 .map(last.map(Bytes::successor));
     }
 
-    private static List<Bytes> differingKeys(List<KeyPage> pages, Optional<Bytes> last) {
+    private List<Bytes> differingKeys(List<KeyPage> pages, Optional<Bytes> last) {
         Map<Bytes, List<RowStamp>> stored = new TreeMap<>();
         for (KeyPage page : pages) {
             for (ReplicaResponse.RowSummary row : page.keys()) {
@@ -126,7 +159,9 @@ final class ReplicaComparison {
                 }
             }
         }
-        stored.values().removeIf(stamps -> Collections.frequency(stamps, stamps.get(0)) == pages.size());
+        stored.values()
+                .removeIf(stamps -> Collections.frequency(stamps, stamps.get(0)) == pages.size()
+                        && stamps.get(0).ballot().epoch() != distrustedEpoch.orElse(-1));
         return List.copyOf(stored.keySet());
     }
 

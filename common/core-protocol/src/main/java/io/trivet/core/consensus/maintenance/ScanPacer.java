@@ -24,6 +24,11 @@ public final class ScanPacer {
         operations++;
     }
 
+    void dropEndedScans() {
+        syncs.dropEnded();
+        comparisons.dropEnded();
+    }
+
     boolean mayScrub() {
         return scheduler.nowMillis() >= nextScrubMillis && comparisons.isIdle();
     }

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -17,7 +18,8 @@ import java.util.function.Supplier;
  * <p>While the lane serves clients, a pause follows each page. The pause is proportional to the page's duration. On a
  * saturated cluster, each page takes longer, so the scans slow down further. They never stop.
  *
- * <p>Verification is urgent, because key listings and replica changes wait for it. Its pages skip the pauses.
+ * <p>Verification is urgent, because key listings and replica changes wait for it. Its pages skip the pauses, and do
+ * not wait for other scans, whose replica may be frozen.
  */
 final class ScanThrottle {
     private static final Cooldown COOLDOWN = new Cooldown(2, 500);
@@ -27,11 +29,18 @@ final class ScanThrottle {
 
     private final Scheduler scheduler;
     private final LongSupplier operations;
-    private final ArrayDeque<Runnable> urgent = new ArrayDeque<>();
-    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Scan> urgent = new ArrayDeque<>();
+    private final ArrayDeque<Scan> waiting = new ArrayDeque<>();
     private final StartLoop loop = new StartLoop();
+    private boolean runningUrgent;
     private boolean running;
     private boolean paused;
+
+    private record Scan(BooleanSupplier hasEnded, Promise<?> result, Runnable start) {
+        boolean failIfEnded() {
+            return hasEnded.getAsBoolean() && result.tryFail(ConsensusException.LEADERSHIP_ENDED);
+        }
+    }
 
     /** @param operations counts the client operations of the lane */
     ScanThrottle(Scheduler scheduler, LongSupplier operations) {
@@ -39,29 +48,45 @@ final class ScanThrottle {
         this.operations = operations;
     }
 
-    /** Queues a scan. The scan is skipped if its ballot has ended by then. */
+    /** Queues a scan. The scan is skipped if its ballot or its purpose has ended by then. */
     <T> Future<T> submit(BooleanSupplier hasEnded, boolean isUrgent, Supplier<Future<T>> scan) {
         Promise<T> promise = Promise.promise();
-        (isUrgent ? urgent : waiting).add(() -> {
+        (isUrgent ? urgent : waiting).add(new Scan(hasEnded, promise, () -> {
             long startMillis = scheduler.nowMillis();
             long operationsBefore = operations.getAsLong();
-            Future<T> page =
-                    hasEnded.getAsBoolean() ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED) : scan.get();
-            page.onComplete(result -> {
-                running = false;
+            setRunning(isUrgent, true);
+            scan.get().onComplete(result -> {
+                setRunning(isUrgent, false);
                 if (!isUrgent) {
                     pauseAfter(scheduler.nowMillis() - startMillis, operations.getAsLong() - operationsBefore);
                 }
                 startNext();
                 promise.handle(result);
             });
-        });
+        }));
         startNext();
         return promise.future();
     }
 
+    private void setRunning(boolean isUrgent, boolean runs) {
+        if (isUrgent) {
+            runningUrgent = runs;
+        } else {
+            running = runs;
+        }
+    }
+
+    /** Fails the waiting scans of ended ballots now. Their leaders cannot start a verification before that. */
+    void dropEnded() {
+        for (Scan scan : List.copyOf(waiting)) {
+            if (scan.failIfEnded()) {
+                waiting.remove(scan);
+            }
+        }
+    }
+
     boolean isIdle() {
-        return !running && !paused;
+        return !running && !paused && !runningUrgent;
     }
 
     private void pauseAfter(long elapsedMillis, long servedOperations) {
@@ -75,9 +100,11 @@ final class ScanThrottle {
     }
 
     private void startNext() {
-        loop.runWhile(() -> !running && (!urgent.isEmpty() || !paused && !waiting.isEmpty()), () -> {
-            running = true;
-            (urgent.isEmpty() ? waiting : urgent).poll().run();
+        loop.runWhile(() -> urgent.isEmpty() ? isIdle() && !waiting.isEmpty() : !runningUrgent, () -> {
+            Scan next = (urgent.isEmpty() ? waiting : urgent).remove();
+            if (!next.result.future().isComplete() && !next.failIfEnded()) {
+                next.start.run();
+            }
         });
     }
 }

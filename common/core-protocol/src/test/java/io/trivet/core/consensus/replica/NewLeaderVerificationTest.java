@@ -36,6 +36,8 @@ final class NewLeaderVerificationTest {
     /** The number of digests that the replicas have computed. */
     private int digests;
 
+    private int frozen;
+
     /** Computes digests slowly and one at a time, like a database with a single connection. */
     private final class LargePartitions extends DelayedStorage {
 
@@ -69,7 +71,9 @@ final class NewLeaderVerificationTest {
         };
         ReplicaEnvironment env = ConsensusFixtures.environment(
                 worker,
-                (to, request) -> replicas.get(to).handle(request),
+                (to, request) -> to == frozen
+                        ? Promise.<ReplicaResponse>promise().future()
+                        : replicas.get(to).handle(request),
                 scheduler,
                 ConsensusSettings.DEFAULT,
                 listener);
@@ -89,6 +93,18 @@ final class NewLeaderVerificationTest {
     void verifiesAllPartitionsEvenIfTheTotalExceedsTheTimeout() {
         lead(300);
         scheduler.advance(PARTITIONS * (300 + 1_000));
+        assertEquals(PARTITIONS, verified.size());
+    }
+
+    @Test
+    void aReplicaThatFreezesDuringTheVerificationsDelaysThemOnlyBriefly() {
+        lead(2);
+        scheduler.advance(ConsensusSettings.DEFAULT.times().probeTimeoutMillis() + 20);
+        assertTrue(verified.size() > 0 && verified.size() < PARTITIONS, verified::toString);
+
+        frozen = 2;
+        scheduler.advance(1_500);
+
         assertEquals(PARTITIONS, verified.size());
     }
 
