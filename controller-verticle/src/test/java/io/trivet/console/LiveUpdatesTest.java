@@ -60,8 +60,11 @@ final class LiveUpdatesTest {
 
     private void subscribe(HttpServerResponse response) {
         Identity anonymous = new Identity(User.ANONYMOUS, "none", Optional.empty());
-        ApiResponse.StreamedBody stream =
-                updates.newStream(new Caller(new Credentials.None(), anonymous, Privilege.MONITOR));
+        ApiResponse.StreamedBody stream = updates.newStream(new Caller(
+                new Credentials.None(),
+                anonymous,
+                Privilege.MONITOR,
+                new Caller.Origin(() -> true, caller -> Future.succeededFuture())));
         stream.start(response.setChunked(true).closeHandler(closed -> stream.close()), () -> {});
     }
 

@@ -14,6 +14,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
+import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
@@ -29,6 +30,7 @@ import java.util.UUID;
 final class LaneRpcHandler implements RpcHandler {
     private final Lane lane;
     private final LaneKeyListing keyListing;
+    private final StoredRowReader storedRows;
     private final WatchFeed watchFeed;
     private final BackupRequestHandler backups;
     private final LinkRequestHandler linkRequests;
@@ -38,6 +40,7 @@ final class LaneRpcHandler implements RpcHandler {
     LaneRpcHandler(Lane lane, LaneKeyListing keyListing, WatchFeed watchFeed, BackupRequestHandler backups) {
         this.lane = lane;
         this.keyListing = keyListing;
+        this.storedRows = new StoredRowReader(lane);
         this.watchFeed = watchFeed;
         this.backups = backups;
         this.linkRequests = new LinkRequestHandler(lane::replicas, LinkSettings.DEFAULTS);
@@ -50,11 +53,11 @@ final class LaneRpcHandler implements RpcHandler {
         } else if (request instanceof RpcRequest.Execute execution) {
             return execute(execution.request()).map(RpcResponse.Executed::new);
         } else if (request instanceof RpcRequest.ListKeys listing) {
-            return keyListing.list(listing).map(listed -> listed);
+            return keyListing.list(listing.query()).map(RpcResponse.KeyPage::new);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
-            return keyListing.readStored(stored).map(RpcResponse.StoredRow::new);
+            return storedRows.read(stored).map(RpcResponse.StoredRow::new);
         } else if (request instanceof RpcRequest.ListStoredKeys page) {
-            return keyListing.listStored(page).map(listed -> listed);
+            return storedRows.list(page).map(listed -> listed);
         } else if (request instanceof RpcRequest.TakeLeadership lead) {
             return lead(lead.partition());
         } else if (request instanceof RpcRequest.TransferLeadership transfer) {

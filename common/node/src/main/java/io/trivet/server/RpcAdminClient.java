@@ -2,8 +2,8 @@ package io.trivet.server;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.backend.AdminClient;
-import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.ActiveControllerElection;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.EventBusAddresses;

@@ -6,6 +6,10 @@ import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.link.PullPage;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -17,10 +21,11 @@ import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 
-/** Calls the partitions' leaders by RPC, on behalf of this node's watchers, backups and links. */
-final class RpcLeaderClient implements WatchFeedClient, BackupTransport, LinkRequestClient {
+/** Calls the partitions' leaders by RPC, on behalf of this node's lists, watchers, backups and links. */
+final class RpcLeaderClient implements ListingTransport, WatchFeedClient, BackupTransport, LinkRequestClient {
     private static final long LINK_TIMEOUT_MILLIS = 2_000;
 
     /** The leader may renew its ballot, and then confirms it. */
@@ -29,8 +34,10 @@ final class RpcLeaderClient implements WatchFeedClient, BackupTransport, LinkReq
     private final RpcEndpoint endpoint;
     private final ClusterInfo cluster;
     private final AddressLookup directory;
+    private final LeaderSearch search;
 
-    RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory) {
+    RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory, LeaderSearch search) {
+        this.search = search;
         this.endpoint = endpoint;
         this.cluster = cluster;
         this.directory = directory;
@@ -56,26 +63,54 @@ final class RpcLeaderClient implements WatchFeedClient, BackupTransport, LinkReq
     }
 
     @Override
+    public String laneOf(int worker, int partition) {
+        return directory.laneAddress(worker, partition).orElse("");
+    }
+
+    @Override
+    public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
+        Optional<String> address =
+                directory.laneAddress(worker, query.partitions().get(0));
+        return send(address, new RpcRequest.ListKeys(query), timeoutMillis)
+                .map(response -> ((RpcResponse.KeyPage) response).page());
+    }
+
+    @Override
     public Future<BackupResponse> send(BackupRequest request, long timeoutMillis) {
-        return send(request.partition(), new RpcRequest.Backup(request), timeoutMillis)
-                .map(response -> ((RpcResponse.BackupPart) response).response());
+        if (search.map().isEmpty()) {
+            return Future.failedFuture("there is no cluster map yet");
+        }
+        int leader = search.leader(request.partition());
+        List<Integer> partitions = List.of(request.partition());
+        Future<RpcResponse> sent =
+                send(directory.laneAddress(leader, request.partition()), new RpcRequest.Backup(request), timeoutMillis);
+        return search.whileLeading(leader, partitions, sent)
+                .map(response -> ((RpcResponse.BackupPart) response).response())
+                .onComplete(response -> {
+                    if (response.failed() || !response.result().isServed()) {
+                        search.find(partitions);
+                    }
+                });
     }
 
     @Override
     public Future<PullPage> send(LinkRequest request) {
         long timeoutMillis =
                 LINK_TIMEOUT_MILLIS + LINK_ROUND_TRIPS * cluster.roundTrips().longestMillis();
-        return send(request.partition(), new RpcRequest.Link(request), timeoutMillis)
+        return send(
+                        map().flatMap(known -> leaderAddress(request.partition())),
+                        new RpcRequest.Link(request),
+                        timeoutMillis)
                 .map(response -> ((RpcResponse.LinkPage) response).page());
     }
 
-    private Future<RpcResponse> send(int partition, RpcRequest request, long timeoutMillis) {
-        return map().flatMap(known -> leaderAddress(partition))
-                .map(address -> endpoint.send(address, request, timeoutMillis).onFailure(cause -> {
-                    if (!(cause instanceof RpcException.RemoteFailure)) {
-                        endpoint.suspect(address);
-                    }
-                }))
+    private Future<RpcResponse> send(Optional<String> leader, RpcRequest request, long timeoutMillis) {
+        return leader.map(address -> endpoint.send(address, request, timeoutMillis)
+                        .onFailure(cause -> {
+                            if (!(cause instanceof RpcException.RemoteFailure)) {
+                                endpoint.suspect(address);
+                            }
+                        }))
                 .orElseGet(() -> Future.failedFuture("the leader's address is unknown"));
     }
 }

@@ -4,11 +4,12 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.listing.KeyListing;
+import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.listing.PageMerger;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.KeyListing.Query;
-import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
@@ -69,7 +70,7 @@ final class RpcStorageClient implements WorkerStorageClient {
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {
             pages.add(send(Optional.of(address), stored, timeoutMillis)
-                    .onSuccess(response -> merger.add((KeyPage) response))
+                    .onSuccess(response -> merger.add(((KeyPage) response).page()))
                     .mapEmpty());
         }
         return pages.isEmpty()

@@ -5,14 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.routing.GatewayResult;
-import io.trivet.http.backend.Backend;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.KeyListing.Query;
-import io.trivet.http.backend.UnavailableException;
+import io.trivet.core.listing.ClusterKeyListing;
+import io.trivet.core.listing.KeyListing;
+import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.routing.LeaderSearch;
+import io.trivet.core.routing.UnavailableException;
+import io.trivet.core.routing.WorkerClient;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,16 +32,41 @@ final class ClusterKeyListingTest {
 
     private final RpcClientFixture fixture = new RpcClientFixture();
 
-    private Future<KeyListing.Page> list() {
-        return list(operation ->
-                Future.succeededFuture(new GatewayResult.NotApplied(OperationId.NONE, GatewayResult.Reason.DEADLINE)));
-    }
+    /** A worker takes over whenever a gateway asks it for a failover. */
+    private final WorkerClient workers = new WorkerClient() {
+        @Override
+        public Future<OperationResponse> send(int worker, OperationRequest request) {
+            if (worker == frozen) {
+                return Promise.<OperationResponse>promise().future();
+            }
+            if (request.failover()) {
+                fixture.lanes.get(worker).store("taken over", 1);
+                fixture.lanes.get(worker).verified.add(request.partition());
+            }
+            return Future.succeededFuture(new OperationResponse(new OperationOutcome.Found(Optional.empty()), 0));
+        }
 
-    private Future<KeyListing.Page> list(Backend.Operations reads) {
-        ListingLeaderSearch search = new ListingLeaderSearch(reads);
-        ClusterKeyListing listing = new ClusterKeyListing(
-                fixture.endpoint, fixture.localNode.scheduler(), fixture.cluster, fixture.directory, search);
-        return listing.page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, TIMEOUT_MILLIS));
+        @Override
+        public boolean isUnavailable(ClusterMap map, int partition) {
+            return fixture.cluster.isUnavailable(map, partition);
+        }
+
+        @Override
+        public Future<ClusterMap> fetchNewestMap() {
+            return Future.succeededFuture(fixture.map);
+        }
+    };
+
+    private int frozen = -1;
+
+    private Future<KeyListing.Page> list() {
+        Scheduler scheduler = fixture.localNode.scheduler();
+        Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, () -> 1, workers);
+        gateway.updateMap(fixture.map);
+        LeaderSearch search = new LeaderSearch(gateway);
+        RpcLeaderClient leaders = new RpcLeaderClient(fixture.endpoint, fixture.cluster, fixture.directory, search);
+        return new ClusterKeyListing(leaders, scheduler, search)
+                .page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, TIMEOUT_MILLIS));
     }
 
     private static List<String> keys(Future<KeyListing.Page> page) {
@@ -68,29 +101,26 @@ final class ClusterKeyListingTest {
     }
 
     @Test
-    void aFrozenLeaderDoesNotUseUpTheTimeout() {
+    void aSlowLeaderIsAskedOnlyOnce() {
         fixture.leadAll();
-        fixture.workers.get(0).freeze(60_000);
+        fixture.workers.get(0).freeze(1_000);
+
         Future<KeyListing.Page> page = list();
-        fixture.network.advance(2_500);
-        fixture.lanes.get(1).verified.addAll(fixture.lanes.get(0).verified);
-        fixture.lanes.get(1).store("taken over", 1);
-        fixture.network.advance(2_500);
+        fixture.network.advance(1_100);
+
         assertTrue(page.succeeded());
-        assertEquals(List.of("taken over"), keys(page));
+        assertEquals(1, fixture.lanes.get(0).requests.size());
     }
 
     @Test
     void aFrozenLeaderTriggersAFailover() {
         fixture.leadAll();
-        fixture.workers.get(0).freeze(60_000);
+        frozen = 0;
+        fixture.workers.get(frozen).freeze(60_000);
 
-        Future<KeyListing.Page> page = list(read -> {
-            fixture.lanes.get(1).store("taken over", 1);
-            fixture.lanes.get(1).verified.add(fixture.map.partitionOf(read.key().array()));
-            return Future.succeededFuture(new GatewayResult.Found(OperationId.NONE, 1, Optional.empty()));
-        });
-        fixture.network.advance(TIMEOUT_MILLIS / 10);
+        Future<KeyListing.Page> page = list();
+        fixture.network.advance(400);
+
         assertEquals(List.of("taken over"), keys(page));
         assertEquals(1, fixture.lanes.get(2).requests.size());
     }

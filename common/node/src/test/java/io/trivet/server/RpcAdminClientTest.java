@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.backend.AdminClient;
-import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;

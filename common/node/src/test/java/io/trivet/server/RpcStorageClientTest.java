@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.listing.KeyListing;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.UnavailableException;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.vertx.core.Future;

@@ -3,6 +3,7 @@ package io.trivet.server;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.listing.LanePage;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -32,13 +33,13 @@ final class StubLane implements RpcHandler {
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
         requests.add(request);
         if (request instanceof RpcRequest.ListKeys listing) {
-            List<Integer> notHere = listing.partitions().stream()
+            List<Integer> notHere = listing.query().partitions().stream()
                     .filter(partition -> !verified.contains(partition))
                     .toList();
-            boolean some = notHere.size() < listing.partitions().size();
-            return Future.succeededFuture(new KeyPage(some ? items() : List.of(), false, notHere));
+            boolean some = notHere.size() < listing.query().partitions().size();
+            return Future.succeededFuture(new KeyPage(new LanePage(some ? items() : List.of(), false, notHere)));
         } else if (request instanceof RpcRequest.ListStoredKeys) {
-            return Future.succeededFuture(new KeyPage(items(), false, List.of()));
+            return Future.succeededFuture(new KeyPage(new LanePage(items(), false, List.of())));
         } else if (request instanceof RpcRequest.GetStoredRow one) {
             return Future.succeededFuture(new RpcResponse.StoredRow(Optional.ofNullable(stored.get(one.key()))));
         }

@@ -7,6 +7,8 @@ import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.link.LinkCodec;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.WorkerSet;
@@ -105,7 +107,8 @@ public final class RpcCodec {
     }
 
     private static void writeQuery(ByteWriter out, RpcRequest request) {
-        if (request instanceof RpcRequest.ListKeys listing) {
+        if (request instanceof RpcRequest.ListKeys keys) {
+            LaneQuery listing = keys.query();
             out.writeByte(LIST_KEYS);
             out.writeList(listing.partitions(), ByteWriter::writePartition);
             out.writeBytes(listing.prefix());
@@ -150,12 +153,12 @@ public final class RpcCodec {
             case TRANSFER_LEADERSHIP ->
                 new RpcRequest.TransferLeadership(in.readPartition(), in.readVarint(Integer.MAX_VALUE));
             case LIST_KEYS ->
-                new RpcRequest.ListKeys(
+                new RpcRequest.ListKeys(new LaneQuery(
                         in.readList(1, ByteReader::readPartition),
                         in.readBytes(),
                         in.readBytes(),
                         in.readVarint(Integer.MAX_VALUE),
-                        in.readBoolean());
+                        in.readBoolean()));
             case GET_STORED_ROW -> new RpcRequest.GetStoredRow(in.readPartition(), in.readBytes());
             case LIST_STORED_KEYS ->
                 new RpcRequest.ListStoredKeys(in.readBytes(), in.readVarint(Integer.MAX_VALUE), in.readBoolean());
@@ -191,7 +194,8 @@ public final class RpcCodec {
         } else if (response instanceof RpcResponse.Clock clock) {
             out.writeByte(CLOCK);
             out.writeFixed(clock.wallClockMillis());
-        } else if (response instanceof RpcResponse.KeyPage page) {
+        } else if (response instanceof RpcResponse.KeyPage keys) {
+            LanePage page = keys.page();
             out.writeByte(KEY_PAGE);
             out.writeList(page.items(), RpcCodec::writeListedKey);
             out.writeBoolean(page.hasMore());
@@ -230,10 +234,10 @@ public final class RpcCodec {
             case CLOCK -> new RpcResponse.Clock(in.readFixedLong());
             case OK -> new RpcResponse.Ok();
             case KEY_PAGE ->
-                new RpcResponse.KeyPage(
+                new RpcResponse.KeyPage(new LanePage(
                         in.readList(MIN_LISTED_KEY_BYTES, RpcCodec::readListedKey),
                         in.readBoolean(),
-                        in.readList(1, ByteReader::readPartition));
+                        in.readList(1, ByteReader::readPartition)));
             case STORED_ROW -> new RpcResponse.StoredRow(in.readOptional(RowCodec::read));
             case COMMAND_RESULT ->
                 new RpcResponse.CommandResult(

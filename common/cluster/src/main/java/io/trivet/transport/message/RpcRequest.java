@@ -9,6 +9,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.link.LinkRequest;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
 import java.util.List;
@@ -144,8 +145,7 @@ public sealed interface RpcRequest {
     record TransferLeadership(int partition, int targetWorker) implements RpcRequest {}
 
     /** Asks for a page of keys, in key order. Only leaders that have verified their stored rows can answer. */
-    record ListKeys(List<Integer> partitions, Bytes prefix, Bytes after, int limit, boolean includeValues)
-            implements RpcRequest {}
+    record ListKeys(LaneQuery query) implements RpcRequest {}
 
     /** Asks for the row that the receiver stores for a key. The row may not be the chosen one. */
     record GetStoredRow(int partition, Bytes key) implements RpcRequest {}

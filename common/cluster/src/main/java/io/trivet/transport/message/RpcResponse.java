@@ -4,12 +4,11 @@ import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.PullPage;
+import io.trivet.core.listing.LanePage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
-import java.util.List;
 import java.util.Optional;
 
 /** A response to an {@link RpcRequest}. */
@@ -28,12 +27,8 @@ public sealed interface RpcResponse {
 
     record Ok() implements RpcResponse {}
 
-    /**
-     * One page of a key listing.
-     *
-     * @param unservedPartitions the requested partitions that the lane could not list
-     */
-    record KeyPage(List<ListedKey> items, boolean hasMore, List<Integer> unservedPartitions) implements RpcResponse {}
+    /** One page of a key listing. */
+    record KeyPage(LanePage page) implements RpcResponse {}
 
     /**
      * The result of an admin command.

@@ -30,6 +30,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.listing.LanePage;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.WatchPosition;
@@ -87,7 +88,7 @@ final class ResponseFormatTest {
 
     private void addPages() {
         ListedKey withoutValue = ListedKey.of(OTHER_KEY, ROW, false).orElseThrow();
-        add("key-page", new RpcResponse.KeyPage(List.of(WITH_VALUE, withoutValue), true, List.of(5)));
+        add("key-page", new RpcResponse.KeyPage(new LanePage(List.of(WITH_VALUE, withoutValue), true, List.of(5))));
         add("feed", new RpcResponse.LinkPage(PAGE));
         file.addEach(
                 FORMAT,

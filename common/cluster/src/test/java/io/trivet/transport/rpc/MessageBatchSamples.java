@@ -10,6 +10,8 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.PullCursor;
 import io.trivet.core.link.PullPage;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.sharing.SharedRow;
@@ -56,7 +58,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.TakeLeadership(partition()),
                 () -> new RpcRequest.TransferLeadership(partition(), natural()),
                 () -> new RpcRequest.ListKeys(
-                        listOf(5, this::partition), bytes(), bytes(), natural(), random.nextBoolean()),
+                        new LaneQuery(listOf(5, this::partition), bytes(), bytes(), natural(), random.nextBoolean())),
                 () -> new RpcRequest.GetStoredRow(partition(), bytes()),
                 () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
                 () -> new RpcRequest.PollChanges(poll()),
@@ -76,7 +78,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
                 () -> new RpcResponse.KeyPage(
-                        listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
+                        new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition))),
                 () -> new RpcResponse.StoredRow(optional(this::row)),
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),

@@ -87,6 +87,7 @@ public final class BackupDriver {
 
     private void runRound() {
         long startMillis = scheduler.nowMillis();
+        int holdsBefore = holds;
         List<PartitionCopy> uncopied =
                 copies.stream().filter(copy -> !copy.isCopied()).toList();
         inPages(uncopied, this::copyPage, Deque::addFirst, startMillis + settings.roundMillis())
@@ -96,17 +97,17 @@ public final class BackupDriver {
                         ? holdAndCheck()
                         : Future.succeededFuture(Optional.empty()))
                 .onFailure(done::fail)
-                .onSuccess(result -> result.ifPresentOrElse(done::complete, () -> goOn(startMillis)));
+                .onSuccess(result -> result.ifPresentOrElse(
+                        done::complete, () -> goOn(lastPageMillis > startMillis && holds == holdsBefore)));
     }
 
-    private void goOn(long roundStartMillis) {
+    /** @param copying a pause would only give further leaders time to change, whose partitions then start again */
+    private void goOn(boolean copying) {
         Optional<String> problem = reasonToGiveUp();
         if (problem.isPresent()) {
             done.fail(new FailedException(problem.get()));
         } else {
-            boolean busy =
-                    copiedPartitions() < copies.size() && lastPageMillis >= roundStartMillis + settings.roundMillis();
-            scheduler.schedule(busy ? 1 : settings.pauseMillis(), this::runRound);
+            scheduler.schedule(copying ? 1 : settings.pauseMillis(), this::runRound);
         }
     }
 

@@ -31,7 +31,7 @@ public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> 
         return new BackupResponse(status, List.of(), List.of());
     }
 
-    boolean isServed() {
+    public boolean isServed() {
         return status == Status.DONE || status == Status.MORE;
     }
 }

@@ -46,6 +46,7 @@ public record BackupSettings(
 
     /** A hold must last until the running writes have ended, all leaders have answered, and the check has arrived. */
     static long limitedHoldMillis(int requestedMillis, RoundTrips roundTrips) {
-        return Math.min(requestedMillis, MAX_HOLD_MILLIS) + HOLD_ROUND_TRIPS * roundTrips.longestMillis();
+        long roundMillis = roundTrips.longestMillis() + roundTrips.commitMillis();
+        return Math.min(requestedMillis, MAX_HOLD_MILLIS) + HOLD_ROUND_TRIPS * roundMillis;
     }
 }

@@ -56,7 +56,7 @@ public final class Gateway {
         this.random = random;
         this.workers = workers;
         this.idClock = new OperationIdClock(scheduler, random);
-        this.attemptTimeout = new AttemptTimeout(settings.attempts());
+        this.attemptTimeout = new AttemptTimeout(settings.attempts(), scheduler);
         this.suspects = new SuspectWorkers(settings.suspicion(), scheduler);
         this.maps = new ClusterMapCache(scheduler, workers, settings.mapFetchTimeoutMillis());
         this.router = new LeaderRouter(maps, suspects);
@@ -101,6 +101,11 @@ public final class Gateway {
 
     public GatewaySettings settings() {
         return settings;
+    }
+
+    /** Returns the time after which an operation counts as late, at the cluster's current speed. */
+    public long attemptMillis() {
+        return attemptTimeout.millis(false);
     }
 
     public RoundTrips roundTrips() {

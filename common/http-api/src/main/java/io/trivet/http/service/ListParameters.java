@@ -1,8 +1,8 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.KeyListing.Item;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
@@ -73,20 +73,21 @@ public record ListParameters(Bytes after, int limit, boolean values) {
      *
      * @param next the token to send as {@code after}; empty on the last page
      */
-    public record ResultPage(List<Item> items, Optional<String> next) {
+    public record ResultPage(List<ListedKey> items, Optional<String> next) {
         static ResultPage of(KeyListing.Page page, int maxBytes) {
-            List<Item> items = truncate(maxBytes, page.items());
+            List<ListedKey> items = truncate(maxBytes, page.items());
             boolean more = page.more() || items.size() < page.items().size();
             if (!more || items.isEmpty()) {
                 return new ResultPage(items, Optional.empty());
             }
-            Item last = items.get(items.size() - 1);
+            ListedKey last = items.get(items.size() - 1);
             return new ResultPage(items, Optional.of(encodeToken(last.key())));
         }
 
         /** Keeps the first matching items. The result may be empty, and still have a next page. */
-        public ResultPage filter(Predicate<Item> wanted, int limit) {
-            List<Item> kept = items.stream().filter(wanted).limit(limit + 1L).toList();
+        public ResultPage filter(Predicate<ListedKey> wanted, int limit) {
+            List<ListedKey> kept =
+                    items.stream().filter(wanted).limit(limit + 1L).toList();
             return kept.size() <= limit
                     ? new ResultPage(kept, next)
                     : new ResultPage(
@@ -96,10 +97,10 @@ public record ListParameters(Bytes after, int limit, boolean values) {
     }
 
     /** Always keeps the first item, because a single value may be larger than a page. */
-    private static List<Item> truncate(int bytes, List<Item> items) {
+    private static List<ListedKey> truncate(int bytes, List<ListedKey> items) {
         long sum = 0;
         for (int i = 0; i < items.size(); i++) {
-            Item item = items.get(i);
+            ListedKey item = items.get(i);
             sum += item.key().length() + item.value().map(Bytes::length).orElse(0);
             if (sum > bytes && i > 0) {
                 return items.subList(0, i);

@@ -1,13 +1,10 @@
-package io.trivet.http.backend;
+package io.trivet.core.listing;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.routing.UnavailableException;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Optional;
 
 /** Lists the keys of the whole cluster by asking the verified leader of each partition. */
 @FunctionalInterface
@@ -29,38 +26,11 @@ public interface KeyListing {
     record Query(Bytes prefix, Bytes after, int limit, boolean values, int bytes, long timeoutMillis) {}
 
     /**
-     * A listed key.
-     *
-     * @param size the size of the value in bytes
-     * @param expiresAt epoch milliseconds, or {@link KeyState#NEVER}
-     * @param payload empty unless the query asked for values
-     */
-    record Item(
-            Bytes key,
-            RowStamp etag,
-            long version,
-            String type,
-            int size,
-            long expiresAt,
-            long writtenAt,
-            ListedKey.Payload payload) {
-
-        public Optional<Bytes> value() {
-            return payload.value();
-        }
-
-        /** Returns the number of further versions from linked sites. It is 0 unless the query asked for values. */
-        public long conflicts(long wallClockMillis) {
-            return SharedKeyRules.conflicts(payload.shared(), wallClockMillis);
-        }
-    }
-
-    /**
      * Keys in byte order.
      *
      * @param more whether further keys may follow
      */
-    record Page(List<Item> items, boolean more) {
+    record Page(List<ListedKey> items, boolean more) {
         public static final Page EMPTY = new Page(List.of(), false);
 
         public Page {

@@ -1,10 +1,8 @@
-package io.trivet.server;
+package io.trivet.core.listing;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.KeyListing.Query;
-import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.core.listing.KeyListing.Query;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.Optional;
  * Merges the key pages of several lanes into one sorted page. The result ends no later than any truncated page, because
  * the keys after that point may have gaps.
  */
-final class PageMerger {
+public final class PageMerger {
     /** A larger page has probably ended at a byte limit, so asking again would not extend it. */
     private static final int LARGE_PAGE_BYTES = 256 << 10;
 
@@ -23,11 +21,11 @@ final class PageMerger {
     private long bytes;
     private Optional<Bytes> lastCompleteKey = Optional.empty();
 
-    PageMerger(Query query) {
+    public PageMerger(Query query) {
         this.query = query;
     }
 
-    void add(KeyPage listed) {
+    public void add(LanePage listed) {
         items.addAll(listed.items());
         // This sort merges the two sorted runs in one pass.
         items.sort(Comparator.comparing(ListedKey::key));
@@ -61,19 +59,7 @@ final class PageMerger {
                 && bytes < Math.min(query.bytes(), LARGE_PAGE_BYTES);
     }
 
-    KeyListing.Page page() {
-        return new KeyListing.Page(items.stream().map(PageMerger::item).toList(), lastCompleteKey.isPresent());
-    }
-
-    private static KeyListing.Item item(ListedKey item) {
-        return new KeyListing.Item(
-                item.key(),
-                item.etag(),
-                item.version(),
-                item.contentType(),
-                item.size(),
-                item.expiresAt(),
-                item.writtenAt(),
-                item.payload());
+    public KeyListing.Page page() {
+        return new KeyListing.Page(items, lastCompleteKey.isPresent());
     }
 }

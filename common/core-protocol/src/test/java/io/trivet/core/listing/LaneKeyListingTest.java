@@ -1,4 +1,4 @@
-package io.trivet.worker;
+package io.trivet.core.listing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,20 +1,17 @@
-package io.trivet.worker;
+package io.trivet.core.listing;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
+import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.sharing.SitePlan;
-import io.trivet.transport.message.RpcRequest;
-import io.trivet.transport.message.RpcResponse;
-import io.trivet.transport.message.RpcResponse.KeyPage;
-import io.trivet.worker.store.PostgresStore;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,32 +24,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Lists the keys of the partitions that a lane leads. It also shows the raw contents of the lane's store.
+ * Lists the keys of the partitions that a lane leads.
  *
  * <p>The database of a verified leader has the chosen row of every key that is not dirty. Dirty and expired keys are
  * read like a client's GET instead. The leadership is confirmed after the database query, so each item is linearizable,
  * and so is the absence of other keys.
  */
-final class LaneKeyListing {
+public final class LaneKeyListing {
     private static final long READ_TIMEOUT_MILLIS = 5_000;
 
     /** Keeps the response small enough for an ordinary RPC message. A page may exceed this by one value. */
     private static final int MAX_BYTES = 512 << 10;
 
-    private final Lane lane;
+    private final Supplier<Optional<LaneReplicas>> replicas;
     private final Scheduler scheduler;
 
-    LaneKeyListing(Lane lane, Scheduler scheduler) {
-        this.lane = lane;
+    /** @param replicas returns empty while the lane has none */
+    public LaneKeyListing(Supplier<Optional<LaneReplicas>> replicas, Scheduler scheduler) {
+        this.replicas = replicas;
         this.scheduler = scheduler;
     }
 
     /** Lists the requested partitions that have a verified leader in this lane. The response names the others. */
-    Future<KeyPage> list(RpcRequest.ListKeys request) {
+    public Future<LanePage> list(LaneQuery request) {
         Map<Integer, Leader> leaders = new TreeMap<>();
         List<Integer> skippedPartitions = new ArrayList<>();
         for (int partition : request.partitions()) {
@@ -60,26 +58,26 @@ final class LaneKeyListing {
                     .ifPresentOrElse(leader -> leaders.put(partition, leader), () -> skippedPartitions.add(partition));
         }
         if (leaders.isEmpty()) {
-            return Future.succeededFuture(new KeyPage(List.of(), false, skippedPartitions));
+            return Future.succeededFuture(new LanePage(List.of(), false, skippedPartitions));
         }
-        return store().compose(store -> list(store, leaders, request, request.after()))
-                .map(page -> new KeyPage(page.items(), page.hasMore(), skippedPartitions));
+        return list(replicas.get().orElseThrow(), leaders, request, request.after())
+                .map(page -> new LanePage(page.items(), page.hasMore(), skippedPartitions));
     }
 
-    private Future<ListPage> list(
-            PostgresStore store, Map<Integer, Leader> leaders, RpcRequest.ListKeys request, Bytes after) {
+    private Future<ListPage> list(LaneReplicas lane, Map<Integer, Leader> leaders, LaneQuery request, Bytes after) {
         // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after the
         // query may be there with a row that is never chosen.
         NavigableSet<Bytes> dirty = dirtyKeys(leaders.values(), request.prefix(), after);
         List<Ballot> ballots = ballots(leaders.values());
         int valueBytes = request.includeValues() ? MAX_BYTES : 0;
-        return store.list(List.copyOf(leaders.keySet()), request.prefix(), after, request.limit(), valueBytes)
+        return lane.storage()
+                .list(List.copyOf(leaders.keySet()), request.prefix(), after, request.limit(), valueBytes)
                 .compose(stored -> confirmLeaderships(leaders.values(), ballots).map(stored))
                 .compose(stored -> {
                     dirty.addAll(dirtyKeys(leaders.values(), request.prefix(), after));
-                    return correct(stored, dirty, scheduler.wallClockMillis(), key -> read(leaders, key, request))
+                    return correct(stored, dirty, scheduler.wallClockMillis(), key -> read(lane, leaders, key, request))
                             .compose(page -> page.items().isEmpty() && page.hasMore()
-                                    ? list(store, leaders, request, lastKey(stored))
+                                    ? list(lane, leaders, request, lastKey(stored))
                                     : Future.succeededFuture(page));
                 });
     }
@@ -104,9 +102,7 @@ final class LaneKeyListing {
     }
 
     private Optional<Leader> verifiedLeader(int partition) {
-        return lane.replicas()
-                .flatMap(replicas -> replicas.activeLeader(partition))
-                .filter(LaneKeyListing::isVerified);
+        return replicas.get().flatMap(lane -> lane.activeLeader(partition)).filter(LaneKeyListing::isVerified);
     }
 
     private static boolean isVerified(Leader leader) {
@@ -154,7 +150,8 @@ final class LaneKeyListing {
         return new ListPage(items.subList(0, count), hasMore || count < items.size());
     }
 
-    private Future<Optional<ListedKey>> read(Map<Integer, Leader> leaders, Bytes key, RpcRequest.ListKeys request) {
+    private Future<Optional<ListedKey>> read(
+            LaneReplicas lane, Map<Integer, Leader> leaders, Bytes key, LaneQuery request) {
         return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
                 .execute(key, new Operation.Action.Get(), scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
                 .compose(LaneKeyListing::rowOf)
@@ -165,34 +162,5 @@ final class LaneKeyListing {
         return outcome instanceof OperationOutcome.Found found
                 ? Future.succeededFuture(found.row())
                 : Future.failedFuture("a key could not be read: " + outcome);
-    }
-
-    /** Reads this worker's own row, which may be stale or not chosen. */
-    Future<Optional<Row>> readStored(RpcRequest.GetStoredRow request) {
-        return store().compose(store -> store.read(request.partition(), List.of(request.key())))
-                .map(rows -> rows.get(0));
-    }
-
-    /** Lists this worker's own rows in all partitions that the cluster map assigns to this lane. */
-    Future<KeyPage> listStored(RpcRequest.ListStoredKeys request) {
-        return store().compose(store ->
-                        store.listUnexpired(partitions(), request.after(), request.limit(), request.includeValues()))
-                .map(stored -> new RpcResponse.KeyPage(stored.items(), stored.hasMore(), List.of()));
-    }
-
-    private List<Integer> partitions() {
-        return lane.map().stream()
-                .flatMap(map -> IntStream.range(0, map.partitions().size())
-                        .filter(lane::owns)
-                        .filter(partition -> map.config(partition).isReplica(lane.workerNumber()))
-                        .boxed())
-                .toList();
-    }
-
-    private Future<PostgresStore> store() {
-        return lane.store()
-                .filter(store -> lane.replicas().isPresent())
-                .map(Future::succeededFuture)
-                .orElseGet(() -> Future.failedFuture(lane.problem()));
     }
 }

@@ -1,4 +1,4 @@
-package io.trivet.http.backend;
+package io.trivet.core.routing;
 
 /** Signals that the cluster cannot serve a request right now. Clients see the message, so write a full sentence. */
 public final class UnavailableException extends RuntimeException {

@@ -1,16 +1,14 @@
-package io.trivet.server;
+package io.trivet.core.listing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.Row;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.KeyListing.Query;
-import io.trivet.membership.MembershipSamples;
-import io.trivet.transport.message.RpcResponse.KeyPage;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.listing.KeyListing.Query;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,16 +20,16 @@ final class PageMergerTest {
         return new Query(Bytes.EMPTY, Bytes.EMPTY, limit, values, bytes, 1_000);
     }
 
-    private static KeyPage listed(boolean more, String... keys) {
-        return new KeyPage(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
+    private static LanePage listed(boolean more, String... keys) {
+        return new LanePage(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
     }
 
     private static ListedKey item(String key) {
-        Row row = MembershipSamples.row(1, "ten bytes.");
-        return ListedKey.of(Bytes.utf8(key), row, true).orElseThrow();
+        ListedKey.Payload value = ListedKey.Payload.of(Bytes.utf8("ten bytes."), Bytes.EMPTY);
+        return new ListedKey(Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value);
     }
 
-    private static KeyListing.Page page(Query query, KeyPage... pages) {
+    private static KeyListing.Page page(Query query, LanePage... pages) {
         PageMerger merger = new PageMerger(query);
         Stream.of(pages).forEach(merger::add);
         return merger.page();
