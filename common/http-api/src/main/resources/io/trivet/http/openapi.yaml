@@ -599,7 +599,8 @@ paths:
         whose home is another site can show half a transaction of that site.
 
         A transaction names at most 128 different keys, with at most one get and one write for each. The values of its
-        puts may have 1 MiB together, and so may the values of its gets.
+        puts may have 1 MiB together, and so may the values of its gets. The present values of the keys that it writes
+        may have 8 MiB together.
       parameters:
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/IdempotencyKey'

@@ -159,6 +159,36 @@ class TransactionEndpointTest {
         send(conditionOnLostGrant(), COUNT).is(200);
     }
 
+    private static String storeLargeValues(int count) {
+        IntStream.range(0, count)
+                .forEach(
+                        i -> SERVER.put("/v1/kv/large" + i, "v".repeat(1 << 20)).is(201));
+        return repeat(count, "{'op':'delete','key':'large%d'}");
+    }
+
+    @Test
+    void aTransactionMayClaimEightLargeValues() {
+        send("", COUNT.replace("'n'", "'a'") + "," + storeLargeValues(8)).is(200);
+
+        SERVER.get("/v1/kv/a").hasBody("1");
+        SERVER.get("/v1/kv/large7").is(404);
+    }
+
+    @Test
+    void aTransactionOnMoreLargeValuesChangesNothing() {
+        assertDetail(
+                "present values", send("", COUNT + "," + storeLargeValues(9)).is(413));
+
+        SERVER.get("/v1/kv/n").is(404);
+        SERVER.get("/v1/kv/large0").is(200);
+    }
+
+    @Test
+    void noLeaderGetsALimitOnStoredValuesBeforeTheUpgradeIsFinalized() {
+        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
+        send("", storeLargeValues(9)).is(200);
+    }
+
     @Test
     void aRetryMayOmitTheFencingNumber() {
         JsonObject lease = SERVER.post("/v1/locks/job").json();

@@ -30,6 +30,7 @@ final class StepCodec {
     private static final int INSPECT = 1;
     private static final int DECIDE = 2;
     private static final int RESOLVE = 3;
+    private static final int WRITE_INTENT_WITH_LIMIT = 4;
     private static final int MATCHES = 0;
     private static final int HELD = 1;
     private static final int HELD_WITH_NUMBER = 2;
@@ -39,12 +40,16 @@ final class StepCodec {
 
     static void writeStep(ByteWriter out, TransactionStep step) {
         if (step instanceof WriteIntent claim) {
-            out.writeByte(WRITE_INTENT);
+            boolean hasLimit = claim.maxStoredBytes() != WriteIntent.ANY_SIZE;
+            out.writeByte(hasLimit ? WRITE_INTENT_WITH_LIMIT : WRITE_INTENT);
             out.writeFixed(claim.attempt());
             out.writeVarint(claim.patienceMillis());
             out.writeOptional(claim.anchor(), IntentCodec::writeName);
             out.writeOptional(claim.write(), OperationCodec::writeAction);
             writeQuery(out, claim.query());
+            if (hasLimit) {
+                out.writeVarint(claim.maxStoredBytes());
+            }
         } else if (step instanceof Inspect inspect) {
             out.writeByte(INSPECT);
             writeQuery(out, inspect.query());
@@ -63,14 +68,16 @@ final class StepCodec {
 
     /** @param key the key of the operation, which its conditions do not repeat */
     static TransactionStep readStep(ByteReader in, Bytes key) {
-        return switch (in.readByte()) {
-            case WRITE_INTENT ->
+        int kind = in.readByte();
+        return switch (kind) {
+            case WRITE_INTENT, WRITE_INTENT_WITH_LIMIT ->
                 new WriteIntent(
                         in.readFixedLong(),
                         in.readVarint(Integer.MAX_VALUE),
                         in.readOptional(IntentCodec::readName),
                         in.readOptional(StepCodec::readWrite),
-                        readQuery(in, key));
+                        readQuery(in, key),
+                        kind == WRITE_INTENT ? WriteIntent.ANY_SIZE : in.readVarint(Integer.MAX_VALUE));
             case INSPECT -> new Inspect(readQuery(in, key), in.readBoolean());
             case DECIDE ->
                 new Decide(in.readStamp(), in.readOptional(StepCodec::readDecision), IntentCodec.readNames(in));

@@ -32,6 +32,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.link.LinkRequest;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.topology.WorkerSet;
@@ -72,6 +73,9 @@ final class RequestFormatTest {
                 FORMAT,
                 "execute.inspect-grant",
                 execute(new TransactionStep.Inspect(query, true), Precondition.NONE, false));
+        TransactionStep limited =
+                new TransactionStep.WriteIntent(9, 500, Optional.empty(), Optional.empty(), query, 700);
+        second.add(FORMAT, "execute.write-intent-with-limit", execute(limited, Precondition.NONE, false));
         second.verify();
     }
 
@@ -84,7 +88,7 @@ final class RequestFormatTest {
         add("declare-lost", new RpcRequest.DeclareLost(ID, List.of(new UUID(1, 2))));
         add("take-leadership", new RpcRequest.TakeLeadership(-1));
         add("transfer-leadership", new RpcRequest.TransferLeadership(5, 3));
-        add("list-keys", new RpcRequest.ListKeys(List.of(5, 200), KEY, OTHER_KEY, 100, true));
+        add("list-keys", new RpcRequest.ListKeys(new LaneQuery(List.of(5, 200), KEY, OTHER_KEY, 100, true)));
         add("get-stored-row", new RpcRequest.GetStoredRow(5, KEY));
         add("list-stored-keys", new RpcRequest.ListStoredKeys(KEY, 100, true));
         List<ChangePoll.PartitionPosition> positions =

@@ -30,14 +30,29 @@ public sealed interface TransactionStep extends Operation.Action {
      * Claims the key, and answers the query. See {@link Intent} for the other fields.
      *
      * @param write a put, delete or increment
+     * @param maxStoredBytes if the key's present value is larger, the leader only reports its size. An intent
+     *     replicates that value again.
      */
     record WriteIntent(
             long attempt,
             int patienceMillis,
             Optional<Intent.Name> anchor,
             Optional<Operation.Action> write,
-            Query query)
-            implements TransactionStep {}
+            Query query,
+            int maxStoredBytes)
+            implements TransactionStep {
+        /** The only limit that a cluster of version 1 knows. */
+        public static final int ANY_SIZE = Integer.MAX_VALUE;
+
+        public WriteIntent(
+                long attempt,
+                int patienceMillis,
+                Optional<Intent.Name> anchor,
+                Optional<Operation.Action> write,
+                Query query) {
+            this(attempt, patienceMillis, anchor, write, query, ANY_SIZE);
+        }
+    }
 
     /** Answers the query without claiming the key. */
     record Inspect(Query query, boolean holdsIntents) implements TransactionStep {}

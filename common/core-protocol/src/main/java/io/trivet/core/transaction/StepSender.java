@@ -1,5 +1,6 @@
 package io.trivet.core.transaction;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
@@ -10,6 +11,8 @@ import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +20,13 @@ import java.util.function.Function;
 
 /** Sends the steps of one transaction through the gateway, all under one id and one deadline. */
 final class StepSender {
+    private static final int GROUP_BYTES = 1 << 20;
+
     private final Gateway gateway;
     private final TransactionRequest request;
     private final long deadlineMillis;
     private final boolean hasClientId;
+    private final Map<Bytes, Integer> storedSizes = new HashMap<>();
     private Optional<OperationId> id;
 
     /** No leader has served a step. */
@@ -73,13 +79,53 @@ final class StepSender {
         });
     }
 
-    /** Sends a step to each key in parallel, and completes when all have ended. */
+    /** Sends a step to each key, and completes when none is running any more. */
     Future<Void> observe(List<Bytes> keys, Function<Bytes, TransactionStep> step, Map<Bytes, Observed> into) {
-        return Future.join(keys.stream()
-                        .map(key -> send(key, step.apply(key))
-                                .map(result -> into.put(key, outcome(result, Observed.class))))
-                        .toList())
-                .mapEmpty();
+        return inGroups(
+                keys, key -> send(key, step.apply(key)).map(result -> into.put(key, outcome(result, Observed.class))));
+    }
+
+    /** Runs the steps in parallel, except on many large values. The writes of other clients would wait behind them. */
+    Future<Void> inGroups(List<Bytes> keys, Function<Bytes, Future<?>> step) {
+        List<List<Bytes>> groups = new ArrayList<>();
+        long bytes = 0;
+        for (Bytes key : keys) {
+            if (groups.isEmpty() || bytes >= GROUP_BYTES) {
+                groups.add(new ArrayList<>());
+                bytes = 0;
+            }
+            groups.get(groups.size() - 1).add(key);
+            bytes += storedSizes.getOrDefault(key, 0);
+        }
+        return FutureSequence.forEach(
+                groups, group -> Future.join(group.stream().map(step).toList()).mapEmpty());
+    }
+
+    /** Adds up the keys' present values. It stops beyond the limit, because the leaders load each value. */
+    Future<Optional<TransactionOutcome>> refuseIfTooLarge(List<Bytes> keys) {
+        Optional<OperationId> before = id;
+        storedSizes.clear();
+        return FutureSequence.forEachInBatches(
+                        keys,
+                        key -> storedBytes() > request.stored().totalBytes()
+                                ? Future.succeededFuture()
+                                : send(key, new TransactionStep.Inspect(TransactionStep.Query.NOTHING, false))
+                                        .map(result -> storedSizes.put(
+                                                key,
+                                                outcome(result, Observed.class).size()))
+                                        .mapEmpty())
+                .map(measured -> {
+                    if (storedBytes() > request.stored().totalBytes()) {
+                        return Optional.of(new TransactionOutcome.TooLarge(id(), storedBytes()));
+                    }
+                    // The id must come from the anchor, whose clock may differ from those of the other keys.
+                    id = before;
+                    return Optional.empty();
+                });
+    }
+
+    private long storedBytes() {
+        return storedSizes.values().stream().mapToLong(Integer::longValue).sum();
     }
 
     static <T extends StepReply> T outcome(GatewayResult result, Class<T> type) {

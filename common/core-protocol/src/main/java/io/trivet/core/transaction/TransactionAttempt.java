@@ -62,6 +62,14 @@ final class TransactionAttempt {
 
     /** Returns empty if this attempt has certainly changed nothing, and another one should follow. */
     Future<Optional<TransactionOutcome>> run() {
+        if (!plan.storedLimit().measuresTotal()) {
+            return runSteps();
+        }
+        return steps.refuseIfTooLarge(claimed)
+                .compose(refusal -> refusal.isPresent() ? Future.succeededFuture(refusal) : runSteps());
+    }
+
+    private Future<Optional<TransactionOutcome>> runSteps() {
         if (claimed.isEmpty()) {
             return observeOtherKeys(Optional.empty()).map(decision -> decision.map(this::result));
         }
@@ -85,7 +93,9 @@ final class TransactionAttempt {
     }
 
     private TransactionStep writeIntent(Bytes key, Optional<Intent.Name> anchor) {
-        return new WriteIntent(options.nonce, options.patienceMillis, anchor, plan.write(key), plan.query(key));
+        int maxStoredBytes = plan.storedLimit().bytesPerKey();
+        return new WriteIntent(
+                options.nonce, options.patienceMillis, anchor, plan.write(key), plan.query(key), maxStoredBytes);
     }
 
     private Intent.Name nameAt(Bytes key) {
@@ -134,7 +144,10 @@ final class TransactionAttempt {
             Ended ended = StepSender.outcome(answer, Ended.class);
             if (ended.fate() != Fate.COMMITTING) {
                 // If this fails, the leaders drop the intents after their patience.
-                others.forEach(other -> steps.send(other.key(), new Resolve(other.stamp(), false)));
+                steps.inGroups(
+                        others.stream().map(Intent.Name::key).toList(),
+                        key -> steps.send(key, new Resolve(seen.get(key).intent(), false))
+                                .otherwiseEmpty());
             }
             if (ended.fate() == Fate.FORGOTTEN && decide.isCommit()) {
                 return Optional.of(new TransactionOutcome.Undecided(new GatewayResult.Unknown(steps.id())));

@@ -10,8 +10,11 @@ import io.vertx.core.Promise;
 
 /** Repeats {@link TransactionAttempt}s until one has a result, or until the deadline. */
 public final class TransactionDriver {
-    /** The patience starts at the gateway's longest attempt timeout, and doubles up to this multiple of it. */
+    /** The patience stays between the gateway's usual limit for an attempt and this multiple of it. */
     private static final int MAX_PATIENCE_FACTOR = 16;
+
+    /** Large values add the shortest patience again for this many bytes. */
+    private static final int BYTES_PER_PATIENCE = 1 << 20;
 
     /** Between the anchor's intent and the commit lie two steps. Each goes to a leader, and on to its replicas. */
     private static final int ROUND_TRIPS = 4;
@@ -20,7 +23,7 @@ public final class TransactionDriver {
     private final TransactionPlan plan;
     private final StepSender steps;
     private final Promise<TransactionOutcome> promise = Promise.promise();
-    private final int firstPatienceMillis;
+    private final int maxPatienceMillis;
     private int patienceMillis;
     private int attempts;
     private boolean claimsAllKeys;
@@ -29,9 +32,13 @@ public final class TransactionDriver {
         this.gateway = gateway;
         this.plan = new TransactionPlan(request);
         this.steps = new StepSender(gateway, request);
+        long shortestMillis = gateway.settings().attempts().maxMillis();
         long distanceMillis = ROUND_TRIPS * gateway.roundTrips().longestMillis();
-        this.firstPatienceMillis = (int) (gateway.settings().attempts().maxMillis() + distanceMillis);
-        this.patienceMillis = firstPatienceMillis;
+        long storedBytes = request.stored().measuresTotal() ? request.stored().totalBytes() : 0;
+        long transferMillis = shortestMillis * (request.putBytes() + storedBytes) / BYTES_PER_PATIENCE;
+        long workMillis = Math.max(shortestMillis, 2 * gateway.attemptMillis());
+        this.maxPatienceMillis = (int) (MAX_PATIENCE_FACTOR * (shortestMillis + distanceMillis));
+        this.patienceMillis = (int) Math.min(maxPatienceMillis, workMillis + distanceMillis + transferMillis);
     }
 
     /** The future completes by the deadline. It fails only because of a bug, and the outcome is then unknown. */
@@ -53,7 +60,7 @@ public final class TransactionDriver {
                     // Keys that change all the time need intents, and a slow cluster needs more patience.
                     claimsAllKeys |= attempt.haveReadsChanged();
                     if (gateway.nowMillis() - startMillis > patienceMillis) {
-                        patienceMillis = Math.min(2 * patienceMillis, MAX_PATIENCE_FACTOR * firstPatienceMillis);
+                        patienceMillis = Math.min(2 * patienceMillis, maxPatienceMillis);
                     }
                     retry(steps.id());
                 }));
@@ -62,6 +69,8 @@ public final class TransactionDriver {
     private void onFailure(Throwable cause) {
         if (!(cause instanceof StepSender.UnservedException unserved)) {
             promise.fail(cause);
+        } else if (unserved.result() instanceof GatewayResult.TooLarge large) {
+            promise.complete(new TransactionOutcome.TooLarge(large.id(), large.size()));
         } else if (unserved.mayHaveCommitted() || isFinal(unserved.result())) {
             promise.complete(new TransactionOutcome.Undecided(unserved.result()));
         } else {

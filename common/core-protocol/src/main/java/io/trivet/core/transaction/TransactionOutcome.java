@@ -29,6 +29,9 @@ public sealed interface TransactionOutcome {
             int attempts)
             implements TransactionOutcome {}
 
+    /** The present values exceed the request's limit. They have at least this size. Nothing has changed. */
+    record TooLarge(OperationId id, long bytes) implements TransactionOutcome {}
+
     /** The id was already used for a different transaction. Nothing has changed. */
     record IdReused(OperationId id) implements TransactionOutcome {}
 

@@ -52,6 +52,10 @@ final class TransactionPlan {
         return keys.stream().filter(key -> !writes.containsKey(key)).toList();
     }
 
+    TransactionRequest.StoredLimit storedLimit() {
+        return request.stored();
+    }
+
     Optional<Operation.Action> write(Bytes key) {
         return Optional.ofNullable(writes.get(key))
                 .map(index -> request.operations().get(index).action());

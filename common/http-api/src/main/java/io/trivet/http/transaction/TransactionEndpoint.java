@@ -3,10 +3,12 @@ package io.trivet.http.transaction;
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.transaction.TransactionRequest.StoredLimit;
 import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -39,8 +41,12 @@ public final class TransactionEndpoint implements Endpoint {
     private static final List<CharSequence> CONDITION_HEADERS =
             List.of(HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH, "If-Unmodified-Since");
 
+    /** A transaction may claim keys with this many of the largest values. */
+    private static final int MAX_STORED_VALUES = 8;
+
+    private static final int DEFAULT_VALUE_BYTES = 1 << 20;
+
     private final KeyValueService service;
-    private final Backend.Transactions transactions;
     private final ClusterInfo cluster;
     private final JsonParserThread parser;
     private final TransactionMetrics metrics;
@@ -54,7 +60,6 @@ public final class TransactionEndpoint implements Endpoint {
             TransactionMetrics metrics,
             HomeAdvice homes) {
         this.service = service;
-        this.transactions = backend.transactions();
         this.cluster = backend.cluster();
         this.parser = parser;
         this.metrics = metrics;
@@ -79,7 +84,15 @@ public final class TransactionEndpoint implements Endpoint {
         Optional<String> idempotencyKey = request.header(ApiHeaders.IDEMPOTENCY_KEY);
         return parser.parse(request.body(), body -> TransactionParser.parse(body, maxValueBytes))
                 .map(parsed -> authorize(parsed, caller, idempotencyKey, deadline))
-                .compose(transaction -> run(transaction, caller, audit, ticket));
+                .compose(transaction -> service.calls()
+                        .withOperations(caller, transaction.weight(), deadline - nowMillis(), () -> {
+                            long millisLeft = Math.max(1, deadline - nowMillis());
+                            return run(
+                                    transaction.withLimits(maxValueBytes, transaction.stored(), millisLeft),
+                                    caller,
+                                    audit,
+                                    ticket);
+                        }));
     }
 
     private static long nowMillis() {
@@ -103,9 +116,18 @@ public final class TransactionEndpoint implements Endpoint {
                 parsed.conditions().stream().map(this::forClusterVersion).toList(),
                 operations,
                 maxValueBytes,
+                storedLimit(),
                 readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 Math.max(1, deadline - nowMillis()),
                 id);
+    }
+
+    /** Until the upgrade is finalized, a leader may be unable to read the limit. */
+    private StoredLimit storedLimit() {
+        long totalBytes = (long) MAX_STORED_VALUES * Math.max(maxValueBytes, DEFAULT_VALUE_BYTES);
+        return ClusterLookup.requireMap(cluster).clusterVersion() < Release.SECOND_CLUSTER_VERSION
+                ? StoredLimit.NONE
+                : new StoredLimit(KeyState.Content.LARGE_BYTES, totalBytes, false);
     }
 
     /** Until the upgrade is finalized, a leader may be unable to read the fencing number. */
@@ -129,7 +151,7 @@ public final class TransactionEndpoint implements Endpoint {
                             + transaction.operations().size();
                     requestAudit.ifPresent(request -> audit.begin(request, transaction));
                     ticket.reserveResponse((long) elements * ResultJson.BYTES_PER_OPERATION);
-                    return transactions.run(transaction);
+                    return service.calls().run(caller, transaction);
                 })
                 .map(result -> respond(transaction, result, audit))
                 .recover(failure -> homes.advise(failure, caller))

@@ -34,6 +34,9 @@ final class TransactionResponses {
         if (result instanceof Undecided undecided) {
             return undecided.result().id();
         }
+        if (result instanceof TransactionOutcome.TooLarge large) {
+            return large.id();
+        }
         return result instanceof Decided decided ? decided.id() : ((IdReused) result).id();
     }
 
@@ -41,6 +44,15 @@ final class TransactionResponses {
     static Decided requireCommitted(TransactionRequest transaction, TransactionOutcome result) {
         if (result instanceof Undecided undecided) {
             throw undecided(transaction, undecided.result());
+        }
+        if (result instanceof TransactionOutcome.TooLarge large) {
+            ProblemException refusal = new ProblemException(
+                    ProblemType.CONTENT_TOO_LARGE,
+                    "The present values of the transaction's keys together exceed the limit of "
+                            + transaction.stored().totalBytes()
+                            + " bytes. Nothing was changed by this request. Use fewer keys with large values,"
+                            + " or change them in a batch.");
+            throw OutcomeMapper.withId(refusal, large.id());
         }
         if (!(result instanceof Decided decided)) {
             throw OutcomeMapper.withId(OutcomeMapper.idReused(), idOf(result));

@@ -102,8 +102,12 @@ public final class IntentApplier {
         return new RecentOperations(stored.operations(), OperationId.max(stored.newestDroppedId(), newestPurgedId));
     }
 
-    /** Returns a rejection, or empty once the key has the intent. */
+    /** Returns a refusal, or empty once the key has the intent. */
     private Optional<OperationOutcome> create(Operation operation, WriteIntent claim) {
+        int storedBytes = batch.state().content().length();
+        if (storedBytes > claim.maxStoredBytes()) {
+            return Optional.of(new OperationOutcome.TooLarge(storedBytes));
+        }
         Optional<KeyState> next = Optional.empty();
         if (claim.write().isPresent()) {
             WriteBatchApplier tentative = batch.tentative();

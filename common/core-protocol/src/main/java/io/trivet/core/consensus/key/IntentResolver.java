@@ -21,8 +21,8 @@ import java.util.Optional;
 /**
  * Ends the intents of one leader, so that no key stays blocked, whatever happens to a gateway.
  *
- * <p>It applies a committed transaction at once. It aborts a transaction whose intent has outlasted its patience, or
- * blocks an older transaction. It repeats that work until the intent or the leadership ends.
+ * <p>It applies a committed transaction at once. It aborts a transaction whose intent blocks an operation for longer
+ * than its patience, or blocks an older transaction. It repeats that work until the intent or the leadership ends.
  */
 public final class IntentResolver {
     private final Leadership leadership;
@@ -60,8 +60,10 @@ public final class IntentResolver {
     void onBlocked(Operation operation) {
         boolean holdsIntents = operation.action() instanceof TransactionStep step && step.holdsIntents();
         Resolution blocking = resolutions.get(operation.key());
-        if (holdsIntents && blocking != null && !operation.id().isAbove(blocking.intent.transaction())) {
-            blocking.hurry();
+        if (blocking != null) {
+            boolean mayDeadlock = holdsIntents && !operation.id().isAbove(blocking.intent.transaction());
+            // Most intents end by themselves within the shorter time, and an abort would waste their work.
+            blocking.abortAtAge(mayDeadlock ? leadership.env().blockedMillis() : blocking.intent.patienceMillis());
         }
     }
 
@@ -71,7 +73,7 @@ public final class IntentResolver {
         private final Intent intent;
         private Scheduler.Cancellable timer = () -> {};
         private final long beganMillis = leadership.nowMillis();
-        private boolean hurried;
+        private long abortAgeMillis = Long.MAX_VALUE;
 
         Resolution(Bytes key, Intent intent) {
             this.key = key;
@@ -83,28 +85,29 @@ public final class IntentResolver {
                 startSoon();
                 return;
             }
-            timer = leadership.env().scheduler().schedule(intent.patienceMillis(), () -> {
-                leadership.env().listener().onIntentOverdue(leadership.partition());
+            // An intent that blocks nothing only takes memory, so a slow transaction gets more time.
+            abortAtAge(intent.patienceMillis() + leadership.env().prepareTimeoutMillis());
+        }
+
+        /** Only ever brings the abort forward. */
+        void abortAtAge(long millis) {
+            if (millis >= abortAgeMillis) {
+                return;
+            }
+            abortAgeMillis = millis;
+            timer.cancel();
+            long leftMillis = Math.max(1, beganMillis + millis - leadership.nowMillis());
+            timer = leadership.env().scheduler().schedule(leftMillis, () -> {
+                if (millis >= intent.patienceMillis()) {
+                    leadership.env().listener().onIntentOverdue(leadership.partition());
+                }
                 startSoon();
             });
         }
 
-        /** Most intents end by themselves within this time, and an abort would waste their work. */
-        void hurry() {
-            if (!hurried) {
-                hurried = true;
-                timer.cancel();
-                long dueMillis = beganMillis + leadership.settings().times().blockedMillis();
-                timer = leadership
-                        .env()
-                        .scheduler()
-                        .schedule(Math.max(1, dueMillis - leadership.nowMillis()), this::startSoon);
-            }
-        }
-
         /** The caller may be in the middle of a batch. */
         private void startSoon() {
-            hurried = true;
+            abortAgeMillis = 0;
             leadership.env().scheduler().runAtEndOfTurn(this::run);
         }
 

@@ -10,6 +10,7 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
@@ -90,13 +91,24 @@ class IntentTest {
 
         Future<OperationOutcome> read = send(new Operation.Action.Get());
         assertFalse(read.isComplete());
-        cluster.scheduler.advance(ConsensusSettings.DEFAULT.times().blockedMillis());
+        cluster.scheduler.advance(leader().leadership().env().blockedMillis());
         assertEquals(OperationOutcome.Rejected.BLOCKED, read.result());
 
         cluster.scheduler.advance(PATIENCE_MILLIS);
         assertEquals(
                 new OperationOutcome.Found(Optional.empty()),
                 send(new Operation.Action.Get()).result());
+    }
+
+    @Test
+    void anIntentThatBlocksNothingOutlastsItsPatience() {
+        RowStamp intent = ((Observed) claim("k", put("new"))).intent();
+        cluster.scheduler.advance(5 * PATIENCE_MILLIS);
+
+        OperationOutcome ended = send(new Decide(intent, Optional.of(Decision.COMMITTED), List.of()))
+                .result();
+
+        assertEquals(StepReply.Fate.REMOVED, ((StepReply.Ended) ended).fate());
     }
 
     @Test
@@ -139,7 +151,8 @@ class IntentTest {
                 OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED), claim("more", put(mebibyte)));
         assertInstanceOf(Observed.class, claim("small", put("v")));
 
-        cluster.scheduler.advance(2 * PATIENCE_MILLIS);
+        cluster.scheduler.advance(
+                2 * PATIENCE_MILLIS + leader().leadership().env().prepareTimeoutMillis());
         assertInstanceOf(Observed.class, claim("more", put(mebibyte)));
     }
 
