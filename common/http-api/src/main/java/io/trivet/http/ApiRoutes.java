@@ -36,6 +36,7 @@ import io.trivet.http.server.Route.Disconnects;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.server.Route.Kind;
 import io.trivet.http.service.AcksAllWaiter;
+import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.site.CausalSessions;
@@ -79,6 +80,7 @@ final class ApiRoutes {
             Vertx vertx,
             Scheduler scheduler,
             Backend backend,
+            ClusterCalls calls,
             WatchService watchService,
             HttpResources shared) {
         this.router = router;
@@ -90,7 +92,7 @@ final class ApiRoutes {
         this.rebalance = shared.rebalance;
         this.memory = shared.shareOfClientMemory();
         this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
-        this.service = new KeyValueService(backend, settings);
+        this.service = new KeyValueService(backend, calls, settings);
         this.locks = new LockEndpoints(service, watchService, scheduler, shared.lockWaiters);
         this.replication = new AcksAllWaiter(backend);
         this.parser = new JsonParserThread(vertx);
@@ -118,7 +120,7 @@ final class ApiRoutes {
                 Disconnects.NOTICED_WHILE_WAITING,
                 GET,
                 KEY,
-                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, watchService, vertx),
+                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, service, watchService, vertx),
                 "consistency",
                 "worker",
                 "versions",
@@ -155,8 +157,8 @@ final class ApiRoutes {
     }
 
     private Endpoint inSession(BiFunction<KeyEndpoints, ApiRequest, Future<ApiResponse>> method) {
-        return sessions.allowIn(through -> {
-            KeyEndpoints keys = new KeyEndpoints(new KeyValueService(through, settings), replication);
+        return sessions.allowIn(service, through -> {
+            KeyEndpoints keys = new KeyEndpoints(through, replication);
             return request -> method.apply(keys, request);
         });
     }
@@ -180,7 +182,7 @@ final class ApiRoutes {
                 Disconnects.NOTICED_WHILE_WAITING,
                 GET,
                 lock,
-                new LongPollEndpoint(locks::show, LockParameters::key, watchService, vertx),
+                new LongPollEndpoint(locks::show, LockParameters::key, service, watchService, vertx),
                 "prefix",
                 "timeout",
                 "wait");

@@ -1,11 +1,8 @@
 package io.trivet.http;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
-import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
@@ -14,9 +11,8 @@ import io.trivet.http.secure.Https;
 import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
-import io.trivet.http.server.RequestQueue;
+import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.ClusterLookup;
-import io.trivet.http.service.LargeValueClassifier;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -30,9 +26,6 @@ import java.util.concurrent.TimeUnit;
 /** Assembles the HTTP API on one event loop. */
 public final class HttpApi {
     private static final int ACCEPT_BACKLOG = 1_024;
-
-    /** A transaction has several leaders. The request limit compares its latency only with other transactions. */
-    private static final int SEVERAL_LEADERS = -1;
 
     private static final String DISABLE_WEBSOCKETS = "vertx.disableWebsockets";
     private static final CharSequence RESOURCE_POLICY = HttpHeaders.createOptimized("Cross-Origin-Resource-Policy");
@@ -52,52 +45,22 @@ public final class HttpApi {
         this.readiness = watchService.readiness();
         this.settings = shared.settings;
         this.connections = shared.connections;
-        RequestQueue queue = shared.newQueue(scheduler);
-        Backend checked = backend.with(new Backend.GatewayCalls(
-                timed(requiringMap(backend.cluster(), backend.operations()), scheduler, queue),
-                checkedTransactions(backend, scheduler, queue)));
-        Backend queued =
-                LargeValueClassifier.wrap(checked, shared.requestMemory, scheduler, shared.memory, shared.loops);
-        this.dispatcher = shared.newDispatcher(vertx, queue, backend);
+        Backend checked = requiringMap(backend);
+        ClusterCalls.Queues queues = shared.newQueues(scheduler);
+        ClusterCalls calls = new ClusterCalls(checked, queues, shared.requestMemory, scheduler);
+        this.dispatcher = shared.newDispatcher(vertx, queues.requests(), backend);
         this.routes = new ApiRouter(dispatcher);
-        new ApiRoutes(routes, vertx, scheduler, queued, watchService, shared).addAll(shared.openApi);
+        new ApiRoutes(routes, vertx, scheduler, checked, calls, watchService, shared).addAll(shared.openApi);
     }
 
-    private static Backend.Operations requiringMap(ClusterInfo cluster, Backend.Operations operations) {
-        return operation -> cluster.map().isPresent()
-                ? operations.submit(operation)
-                : Future.failedFuture(ClusterLookup.noClusterMap());
-    }
-
-    /** Reports the latency of each served operation to the queue. */
-    private static Backend.Operations timed(Backend.Operations operations, Scheduler scheduler, RequestQueue queue) {
-        return operation -> {
-            long start = scheduler.nowMillis();
-            return operations.submit(operation).onSuccess(result -> {
-                // Large values are slow even without overload, and they have their own queue.
-                if (result instanceof GatewayResult.Served served
-                        && operation.action().largeBytes() == 0) {
-                    queue.recordLatency(served.worker(), scheduler.nowMillis() - start);
-                }
-            });
-        };
-    }
-
-    /** Requires a cluster map, and reports latencies to the queue. Conflicts and large values are not overload. */
-    private static Backend.Transactions checkedTransactions(Backend backend, Scheduler scheduler, RequestQueue queue) {
-        return transaction -> {
-            if (backend.cluster().map().isEmpty()) {
-                return Future.failedFuture(ClusterLookup.noClusterMap());
-            }
-            long start = scheduler.nowMillis();
-            return backend.transactions().run(transaction).onSuccess(result -> {
-                if (result instanceof TransactionOutcome.Decided decided
-                        && decided.attempts() == 1
-                        && LargeValueClassifier.isSmall(transaction, decided)) {
-                    queue.recordLatency(SEVERAL_LEADERS, scheduler.nowMillis() - start);
-                }
-            });
-        };
+    private static Backend requiringMap(Backend backend) {
+        return backend.with(new Backend.GatewayCalls(
+                operation -> backend.cluster().map().isPresent()
+                        ? backend.operations().submit(operation)
+                        : Future.failedFuture(ClusterLookup.noClusterMap()),
+                transaction -> backend.cluster().map().isPresent()
+                        ? backend.transactions().run(transaction)
+                        : Future.failedFuture(ClusterLookup.noClusterMap())));
     }
 
     /** Add further routes before the server listens. */

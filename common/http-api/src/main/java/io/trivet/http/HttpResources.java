@@ -13,6 +13,7 @@ import io.trivet.http.server.HttpAuditor;
 import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.RequestQueue;
+import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.transaction.TransactionMetrics;
 import io.trivet.memory.MemoryBudget;
@@ -34,6 +35,15 @@ public final class HttpResources {
     /** The queues of waiting requests get this part of the clients' memory. */
     private static final int QUEUE_DIVISOR = 4;
 
+    /** The two queues for heavy work are smaller by this factor. */
+    private static final int HEAVY_QUEUE_DIVISOR = 2;
+
+    /** More values in flight would not raise the throughput. They would only delay small operations. */
+    private static final int RUNNING_BYTES_DIVISOR = 24;
+
+    /** A larger heap does not make the workers faster. */
+    private static final int MAX_RUNNING_BYTES = 8 << 20;
+
     final HttpApiSettings settings;
     final Authenticator authenticator;
     final Optional<HttpAuditor> auditor;
@@ -50,6 +60,7 @@ public final class HttpResources {
     private final MemoryBudget clients;
     private final List<HttpDispatcher> dispatchers = new CopyOnWriteArrayList<>();
     private final List<RequestQueue> queues = new CopyOnWriteArrayList<>();
+    private final List<RequestQueue> requestQueues = new CopyOnWriteArrayList<>();
 
     /**
      * @param memory the budget of the whole node
@@ -81,10 +92,14 @@ public final class HttpResources {
                 RebalanceEstimator.INTERVAL_MILLIS,
                 tick -> rebalance.sample(cluster.progress().remaining()));
         telemetry.gauge(
-                "http.requests.limit", "Current limit on concurrent requests for keys", sum(RequestQueue::limit));
-        telemetry.gauge("http.requests.active", "Requests for keys in progress", sum(RequestQueue::running));
+                "http.requests.limit",
+                "Current limit on concurrent requests for keys",
+                sum(requestQueues, RequestQueue::limit));
+        telemetry.gauge("http.requests.active", "Requests for keys in progress", sum(queues, RequestQueue::running));
         telemetry.gauge(
-                "http.requests.waiting", "Requests for keys that wait for their turn", sum(RequestQueue::waiting));
+                "http.requests.waiting",
+                "Requests for keys that wait for their turn",
+                sum(queues, RequestQueue::waiting));
         telemetry.gauge(
                 "http.content.active.bytes", "Bytes of the bodies that this node is working on", requestMemory::bytes);
         telemetry.gauge("http.connections", "Open HTTP connections", connections::open);
@@ -107,29 +122,43 @@ public final class HttpResources {
         return dispatchers.stream().mapToLong(HttpDispatcher::fastRequests).sum();
     }
 
-    private LongSupplier sum(ToIntFunction<RequestQueue> value) {
+    private static LongSupplier sum(List<RequestQueue> queues, ToIntFunction<RequestQueue> value) {
         return () -> queues.stream().mapToInt(value).sum();
     }
 
-    RequestQueue newQueue(Scheduler scheduler) {
+    ClusterCalls.Queues newQueues(Scheduler scheduler) {
+        RequestQueue requests = newQueue(scheduler, 1);
+        requestQueues.add(requests);
+        return new ClusterCalls.Queues(
+                requests, newQueue(scheduler, HEAVY_QUEUE_DIVISOR), newQueue(scheduler, HEAVY_QUEUE_DIVISOR));
+    }
+
+    private RequestQueue newQueue(Scheduler scheduler, int divisor) {
         // A full queue must leave connections for refusals, which cost far less than new connections.
         int maxWaiting = settings.capacity().connections() * 3 / 4;
         RequestQueue queue = new RequestQueue(
                 scheduler,
                 new RequestQueue.Size(
                         Math.max(1, settings.capacity().requests() / loops),
-                        maxWaiting / loops,
-                        clients.limit() / QUEUE_DIVISOR / loops),
-                request -> RequestFieldParser.timeoutMillis(
-                        request.query(), settings.timeouts().requestMillis()),
+                        Math.min(MAX_RUNNING_BYTES, memory.limit() / RUNNING_BYTES_DIVISOR) / loops,
+                        maxWaiting / divisor / loops,
+                        clients.limit() / QUEUE_DIVISOR / divisor / loops),
                 requestMemory::overloaded);
         queues.add(queue);
         return queue;
     }
 
     HttpDispatcher newDispatcher(Vertx vertx, RequestQueue queue, Backend backend) {
-        HttpDispatcher dispatcher =
-                new HttpDispatcher(vertx, settings, authenticator, auditor, requestMemory, queue, backend);
+        HttpDispatcher dispatcher = new HttpDispatcher(
+                vertx,
+                settings,
+                authenticator,
+                auditor,
+                requestMemory,
+                queue,
+                request -> RequestFieldParser.timeoutMillis(
+                        request.query(), settings.timeouts().requestMillis()),
+                backend);
         dispatchers.add(dispatcher);
         return dispatcher;
     }

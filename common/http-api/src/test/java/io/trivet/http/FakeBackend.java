@@ -5,12 +5,11 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.listing.KeyListing;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.http.backend.KeyListing;
-import io.trivet.http.backend.KeyListing.Item;
-import io.trivet.http.backend.KeyListing.Page;
 import io.trivet.http.backend.TelemetrySource;
-import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -49,7 +48,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         if (!listable) {
             return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));
         }
-        List<Item> all = items(query.after(), query.values()).stream()
+        List<ListedKey> all = items(query.after(), query.values()).stream()
                 .filter(item -> item.key().text().startsWith(query.prefix().text()))
                 .filter(item -> item.expiresAt() > workers.wallClock())
                 .toList();
@@ -72,19 +71,19 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
                 : Future.succeededFuture();
     }
 
-    private List<Item> items(Bytes after, boolean values) {
-        List<Item> items = new ArrayList<>();
+    private List<ListedKey> items(Bytes after, boolean values) {
+        List<ListedKey> items = new ArrayList<>();
         for (Map.Entry<Bytes, KeyState> entry : workers.states.entrySet()) {
             KeyState state = entry.getValue();
             if (entry.getKey().compareTo(after) > 0 && state.content() instanceof KeyState.Content.Value value) {
-                items.add(new Item(
+                items.add(new ListedKey(
                         entry.getKey(),
                         state.etag(),
                         state.version(),
-                        value.mediaType(),
-                        value.length(),
                         state.expiresAt(),
                         state.writtenAt(),
+                        value.mediaType(),
+                        value.length(),
                         values
                                 ? ListedKey.Payload.of(
                                         value.bytes(), state.clock().shared())
@@ -94,7 +93,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         return items;
     }
 
-    private static Page page(List<Item> items, int limit) {
+    private static Page page(List<ListedKey> items, int limit) {
         return items.size() > limit ? new Page(items.subList(0, limit), true) : new Page(items, false);
     }
 

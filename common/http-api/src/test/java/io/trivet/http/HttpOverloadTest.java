@@ -59,6 +59,7 @@ class HttpOverloadTest {
                 .problem(503, "overloaded")
                 .has("retry-after", "1")
                 .hasNo("connection");
+        SERVER.post("/v1/locks/c?wait=0s&timeout=100ms").problem(503, "overloaded");
         SERVER.get("/v1/kv?timeout=100ms").problem(503, "overloaded");
         SERVER.get("/health/live").is(200);
         SERVER.get("/v1/cluster").is(200);
@@ -70,7 +71,7 @@ class HttpOverloadTest {
         clients.forEach(RawHttpClient::close);
         awaitIdle();
         SERVER.get("/v1/kv/b").is(404);
-        assertEquals(refusedBefore + 2, SERVER.metric("http.refused"));
+        assertEquals(refusedBefore + 3, SERVER.metric("http.refused"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.trivet.core.data.KeyState;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +61,7 @@ class PrefixEndpointsTest {
                 .toList();
         for (RawHttpClient client : clients) {
             try (client) {
-                client.read().is(504);
+                assertTrue(Set.of(503, 504).contains(client.read().status()));
             }
         }
         long deleted = SERVER.workers.states.values().stream()

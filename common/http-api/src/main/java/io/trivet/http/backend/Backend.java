@@ -2,6 +2,7 @@ package io.trivet.http.backend;
 
 import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.link.LinkRequestClient;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;

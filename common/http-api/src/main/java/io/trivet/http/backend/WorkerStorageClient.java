@@ -3,8 +3,9 @@ package io.trivet.http.backend;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.http.backend.KeyListing.Page;
 import io.vertx.core.Future;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.http.backend.UnavailableException;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;

@@ -80,8 +80,13 @@ public final class BatchEndpoint implements Endpoint {
         Caller caller = request.caller();
         Optional<RequestAudit> audit = request.audit();
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
-                .compose(items ->
-                        window.share(new Execution(service, homes, caller, audit, items, pacer, ticket)::start));
+                .compose(items -> service.calls()
+                        .withOperations(
+                                caller,
+                                items.size(),
+                                Math.max(1, pacer.millisLeft()),
+                                () -> window.share(
+                                        new Execution(service, homes, caller, audit, items, pacer, ticket)::start)));
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */

@@ -30,8 +30,8 @@ final class BatchPacer {
      * @param clock a monotonic clock in milliseconds
      */
     BatchPacer(long timeoutMillis, LongSupplier clock, BatchWindow window, RoundTrips roundTrips) {
-        // An operation goes to its leader, and on to the replicas. That distance is not load.
-        this.fastMillis = BatchWindow.FAST_MILLIS + 2 * roundTrips.longestMillis();
+        // An operation goes to its leader, and on to the replicas and their disks. That time is not load.
+        this.fastMillis = BatchWindow.FAST_MILLIS + 2 * (roundTrips.longestMillis() + roundTrips.commitMillis());
         this.window = window;
         this.timeoutMillis = timeoutMillis;
         this.clock = clock;

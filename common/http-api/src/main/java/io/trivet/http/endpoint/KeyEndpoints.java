@@ -2,9 +2,10 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
-import io.trivet.http.backend.KeyListing.Item;
+import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
@@ -152,23 +153,27 @@ public final class KeyEndpoints {
         ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
         long now = service.wallClock();
         return service.list(request.caller(), prefix, searched, service.timeoutMillis(request))
-                .map(page -> onlyConflicts ? page.filter(item -> item.conflicts(now) > 0, asked.limit()) : page)
+                .map(page -> onlyConflicts
+                        ? page.filter(item -> SharedKeyRules.conflicts(item.shared(), now) > 0, asked.limit())
+                        : page)
                 .map(page -> {
                     JsonArray keys = new JsonArray();
-                    page.items().forEach(item -> keys.add(toJson(item, asked.values(), item.conflicts(now))));
+                    page.items()
+                            .forEach(item -> keys.add(
+                                    toJson(item, asked.values(), SharedKeyRules.conflicts(item.shared(), now))));
                     JsonObject json = new JsonObject().put("keys", keys);
                     page.next().ifPresent(token -> json.put("next", token));
                     return ApiResponse.json(200, json);
                 });
     }
 
-    private static JsonObject toJson(Item item, boolean withValue, long conflicts) {
+    private static JsonObject toJson(ListedKey item, boolean withValue, long conflicts) {
         JsonObject json = new JsonObject()
                 .put("key", item.key().text())
                 .put("version", item.version())
                 .put("etag", EntityTags.format(item.etag()))
                 .put("size", item.size())
-                .put("type", item.type())
+                .put("type", item.contentType())
                 .put("modified_at", instant(item.writtenAt()));
         if (item.expiresAt() != KeyState.NEVER) {
             json.put("expires_at", instant(item.expiresAt()));

@@ -9,10 +9,12 @@ import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -21,8 +23,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Adds long polling to the read of a key or a lock. With {@code ?wait=30s}, the response is held back until the key
@@ -32,19 +34,24 @@ public final class LongPollEndpoint implements Endpoint {
 
     private final Endpoint read;
     private final Function<ApiRequest, Bytes> keyOf;
+    private final KeyValueService service;
     private final WatchService watchService;
     private final Vertx vertx;
-    private final LongPollReadQueue reads;
 
     /**
      * @param read performs a normal read
      */
-    public LongPollEndpoint(Endpoint read, Function<ApiRequest, Bytes> keyOf, WatchService watchService, Vertx vertx) {
+    public LongPollEndpoint(
+            Endpoint read,
+            Function<ApiRequest, Bytes> keyOf,
+            KeyValueService service,
+            WatchService watchService,
+            Vertx vertx) {
+        this.service = service;
         this.keyOf = keyOf;
         this.read = read;
         this.watchService = watchService;
         this.vertx = vertx;
-        this.reads = new LongPollReadQueue(vertx);
     }
 
     @Override
@@ -64,9 +71,13 @@ public final class LongPollEndpoint implements Endpoint {
             throw new ProblemException(ProblemType.UNAVAILABLE, detail);
         });
         boolean absenceIsChange = request.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
+        Caller caller = request.caller();
+        caller.turn().leave();
+        // Thousands of reads may wait together, so each may wait as long as the poll.
+        long queueMillis = Math.max(millis, service.timeoutMillis(request));
         LongPoll poll = new LongPoll(
                 vertx,
-                timedOut -> reads.read(() -> timedOut.getAsBoolean() ? LongPoll.notReadInTime() : read.serve(request)),
+                () -> service.calls().readForLongPoll(caller, queueMillis, () -> read.serve(request.afterQueue(0))),
                 key,
                 absenceIsChange);
         WatchHub.Subscription subscription = watchService
@@ -93,22 +104,20 @@ public final class LongPollEndpoint implements Endpoint {
         private static final long NO_TIMER = -1;
 
         private final Vertx vertx;
-        private final Function<BooleanSupplier, Future<ApiResponse>> read;
+        private final Supplier<Future<ApiResponse>> read;
         private final Bytes key;
         private final boolean absenceIsChange;
         private final Promise<ApiResponse> response = Promise.promise();
         private Optional<AsyncResult<ApiResponse>> last = Optional.empty();
         private boolean reading;
-        private boolean readStarted;
         private boolean readAgain;
         private boolean timedOut;
         private long expiryTimer = NO_TIMER;
 
         /**
-         * @param read queues a read; when the read starts, it must call the supplier to check for a timeout
          * @param absenceIsChange true if the client has seen a value, false if it waits for the key to be created
          */
-        LongPoll(Vertx vertx, Function<BooleanSupplier, Future<ApiResponse>> read, Bytes key, boolean absenceIsChange) {
+        LongPoll(Vertx vertx, Supplier<Future<ApiResponse>> read, Bytes key, boolean absenceIsChange) {
             this.vertx = vertx;
             this.read = read;
             this.key = key;
@@ -141,13 +150,8 @@ public final class LongPollEndpoint implements Endpoint {
             } else if (!response.future().isComplete()) {
                 reading = true;
                 readAgain = false;
-                read.apply(this::markStartedAndCheckTimeout).onComplete(this::onRead);
+                read.get().onComplete(this::onRead);
             }
-        }
-
-        private boolean markStartedAndCheckTimeout() {
-            readStarted = true;
-            return timedOut;
         }
 
         private void onRead(AsyncResult<ApiResponse> result) {
@@ -177,20 +181,10 @@ public final class LongPollEndpoint implements Endpoint {
             return !ProblemException.hasType(result.cause(), ProblemType.NO_SUCH_KEY) || absenceIsChange;
         }
 
-        /** Responds with the last result. A running first read may finish, but a queued one fails the request. */
+        /** Responds with the last result. Without one, the first read responds. */
         void timeOut() {
             timedOut = true;
             last.ifPresent(this::respond);
-            if (!readStarted) {
-                response.tryFail(notReadInTime().cause());
-            }
-        }
-
-        static Future<ApiResponse> notReadInTime() {
-            return Future.failedFuture(new ProblemException(
-                    ProblemType.OVERLOADED,
-                    "The key was not read in time, because this node has too many long polls."
-                            + " Retry, or use another node."));
         }
 
         private void respond(AsyncResult<ApiResponse> result) {

@@ -3,9 +3,9 @@ package io.trivet.http.endpoint;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
-import io.trivet.http.backend.KeyListing.Item;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -32,15 +32,11 @@ public final class PrefixEndpoints {
     private static final int PAGE_KEYS = 1_000;
     private static final int KEYS_AT_A_TIME = 32;
 
-    /** The deletions of one event loop share this number, because the request limit counts each as one operation. */
-    private static final int ALL_KEYS_AT_A_TIME = 64;
-
     /** The {@link Caller} remembers each key that it has checked. */
     private static final int MAX_DELETED_KEYS = 10_000;
 
     private final KeyValueService service;
     private final Scheduler scheduler;
-    private int deletions;
 
     public PrefixEndpoints(KeyValueService service, Scheduler scheduler) {
         this.service = service;
@@ -62,10 +58,12 @@ public final class PrefixEndpoints {
                         "'prefix' is required, and must not be empty. Nothing was changed.")));
         request.caller().require(prefix, new Action.Delete());
         Walk walk = new Walk(request, prefix, MAX_DELETED_KEYS);
-        deletions++;
-        return Future.succeededFuture()
-                .compose(now -> walk.run("deleted", walk::delete))
-                .andThen(done -> deletions--)
+        return service.calls()
+                .withOperations(
+                        request.caller(),
+                        KEYS_AT_A_TIME,
+                        service.timeoutMillis(request),
+                        () -> walk.run("deleted", walk::delete))
                 .recover(cause -> {
                     request.audit()
                             .ifPresent(audit -> audit.describeWrite(prefix, new Action.Delete(), Optional.empty()));
@@ -93,7 +91,7 @@ public final class PrefixEndpoints {
         private final long maxKeys;
         private final long deadline;
         private final long halfTime;
-        private final Queue<Item> listed = new ArrayDeque<>();
+        private final Queue<ListedKey> listed = new ArrayDeque<>();
         private boolean hasMorePages = true;
         private Bytes lastKey;
         private int visited;
@@ -112,7 +110,7 @@ public final class PrefixEndpoints {
         }
 
         /** @param action returns whether the key counts */
-        Future<ApiResponse> run(String field, Function<Item, Future<Boolean>> action) {
+        Future<ApiResponse> run(String field, Function<ListedKey, Future<Boolean>> action) {
             return FutureSequence.repeat(
                             this,
                             walk -> step(action).map(done -> Optional.of(walk).filter(Walk::goesOn)))
@@ -131,7 +129,7 @@ public final class PrefixEndpoints {
             return hasMore() && (visited == 0 || visited < maxKeys && scheduler.nowMillis() < halfTime);
         }
 
-        private Future<Void> step(Function<Item, Future<Boolean>> action) {
+        private Future<Void> step(Function<ListedKey, Future<Boolean>> action) {
             // After a pause of this node, the client may have finished elsewhere, and may have written new keys.
             long millisLeft = deadline - scheduler.nowMillis();
             if (millisLeft <= 0
@@ -151,9 +149,7 @@ public final class PrefixEndpoints {
                         });
             }
             List<Future<Boolean>> started = new ArrayList<>();
-            while (!listed.isEmpty()
-                    && started.size() < KEYS_AT_A_TIME
-                    && started.size() * deletions < ALL_KEYS_AT_A_TIME) {
+            while (!listed.isEmpty() && started.size() < KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
                 started.add(action.apply(listed.remove()).onSuccess(counts -> {
                     if (counts) {
@@ -166,7 +162,7 @@ public final class PrefixEndpoints {
         }
 
         /** The condition keeps a delayed deletion from removing a newer value. */
-        Future<Boolean> delete(Item item) {
+        Future<Boolean> delete(ListedKey item) {
             Optional<RequestAudit> audit = request.audit().map(all -> all.forOperation(visited));
             long millisLeft = Math.max(1, deadline - scheduler.nowMillis());
             WriteOptions options = new WriteOptions(

@@ -1,9 +1,9 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.http.backend.ClusterInfo;
-import io.trivet.http.backend.KeyListing;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -111,7 +111,7 @@ public final class TextApiEndpoints {
                 });
     }
 
-    private static JsonObject toJson(KeyListing.Item item) {
+    private static JsonObject toJson(ListedKey item) {
         JsonObject json = new JsonObject().put("key", item.key().text()).put("version", item.version());
         item.value().ifPresent(value -> {
             Optional<String> text = StrictDecoding.decodeUtf8(value.array());

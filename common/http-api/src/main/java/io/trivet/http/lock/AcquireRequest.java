@@ -34,7 +34,6 @@ final class AcquireRequest {
     private final ApiRequest request;
     private final Bytes key;
     private final Acquire action;
-    private final long timeoutMillis;
     private final long startedAt;
     private final Promise<WriteReceipt> result = Promise.promise();
     private long askedAt;
@@ -50,7 +49,6 @@ final class AcquireRequest {
         this.request = request;
         this.key = LockParameters.key(request);
         this.action = LockParameters.acquire(request);
-        this.timeoutMillis = service.timeoutMillis(request);
         this.startedAt = scheduler.nowMillis();
     }
 
@@ -90,6 +88,7 @@ final class AcquireRequest {
         } else if (millisLeft() == 0) {
             ask();
         } else if (answers == 1) {
+            caller().turn().leave();
             waiters.add(this);
         } else {
             pausing = true;
@@ -140,6 +139,7 @@ final class AcquireRequest {
     }
 
     private Future<WriteReceipt> submit(Action step, Optional<RequestAudit> audit) {
+        long timeoutMillis = service.timeoutMillis(answers == 0 ? request : request.afterQueue(0));
         WriteOptions options = new WriteOptions(caller(), audit, Precondition.NONE, timeoutMillis, Optional.empty());
         return Future.succeededFuture().compose(now -> service.write(key, step, options));
     }

@@ -3,11 +3,11 @@ package io.trivet.http.lock;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
 import io.trivet.core.lock.LockState.Holder;
-import io.trivet.http.backend.KeyListing.Item;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -115,9 +115,10 @@ public final class LockEndpoints {
                 .map(found -> {
                     JsonArray locks = new JsonArray();
                     long now = service.wallClock();
-                    for (Item item : found.items()) {
+                    for (ListedKey item : found.items()) {
                         item.value()
-                                .flatMap(bytes -> LockCodec.decode(new KeyState.Content.Value(bytes, item.type())))
+                                .flatMap(bytes ->
+                                        LockCodec.decode(new KeyState.Content.Value(bytes, item.contentType())))
                                 .map(lock -> lock.at(now))
                                 .filter(lock -> !lock.holders().isEmpty()
                                         || !lock.queue(now).isEmpty())

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Decides how many requests of one event loop the cluster works on at a time. More would only wait inside the cluster,
- * where gateways take them for lost and send them again. They wait in the {@link RequestQueue} instead.
+ * Decides how many operations of one event loop the cluster works on at a time. More would only wait inside the
+ * cluster, where gateways take them for lost and send them again. They wait in the {@link RequestQueue} instead.
  *
  * <p>Each fast operation raises the limit, and each slow one lowers it. So the limit follows within a few round trips.
  * Distance is not overload, so an operation counts only with the time beyond the fastest one of the same leader.
@@ -19,18 +19,15 @@ final class AdaptiveRequestLimit {
     static final int IDLE_LIMIT = 64;
 
     /** After this time at the latest, a gateway sends an operation again. */
-    private static final long FAST_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis();
+    private static final long SLOW_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis();
 
-    /** A garbage collection alone can delay an operation beyond the fast time. */
-    private static final long SLOW_MILLIS = 2 * FAST_MILLIS;
+    /** Inside the cluster, a user's operation waits behind those of all other users. So keep that wait short. */
+    private static final long FAST_MILLIS = SLOW_MILLIS / 2;
 
     /** Two round trips between continents. */
     private static final double MAX_DISTANCE_MILLIS = 400;
 
     private static final double GROWTH = 0.5;
-
-    /** The average covers about this many operations. */
-    private static final int SAMPLES = 32;
 
     /** The fastest time of a leader rises by about this much in each round trip, because a path can become longer. */
     private static final double FORGETTING_MILLIS = 1;
@@ -39,7 +36,6 @@ final class AdaptiveRequestLimit {
     private final int max;
     private final Map<Integer, Double> fastestByLeader = new HashMap<>();
     private double limit;
-    private double averageMillis;
 
     AdaptiveRequestLimit(int max) {
         this.max = max;
@@ -51,22 +47,23 @@ final class AdaptiveRequestLimit {
         return (int) limit;
     }
 
-    long averageMillis() {
-        return (long) averageMillis;
-    }
+    /**
+     * @param operations the weight of the call that took this long
+     * @param running the operations in progress. A low load is not evidence that a high load would be fast too.
+     */
+    void record(int leader, long millis, int operations, int running) {
 
-    /** @param running the requests in progress. A low load is not evidence that a high load would be fast too. */
-    void record(int leader, long millis, int running) {
-        averageMillis += (millis - averageMillis) / SAMPLES;
         double before = fastestByLeader.getOrDefault(leader, MAX_DISTANCE_MILLIS);
-        double remembered = Math.min(MAX_DISTANCE_MILLIS, before + FORGETTING_MILLIS / current());
+        double remembered = Math.min(MAX_DISTANCE_MILLIS, before + FORGETTING_MILLIS * operations / current());
         double fastest = Math.min(millis, remembered);
         fastestByLeader.put(leader, fastest);
         if (millis - fastest > SLOW_MILLIS) {
-            limit = Math.max(min, limit - 1);
+            limit = Math.max(min, limit - operations);
         } else if (millis - fastest < FAST_MILLIS) {
             int justifiedByLoad = Math.max(IDLE_LIMIT, 2 * running);
-            limit = Math.min(limit + GROWTH, Math.min(max, justifiedByLoad));
+            // The limit also falls only step by step, because the load ends with each batch.
+            double step = GROWTH * operations;
+            limit = Math.min(max, Math.max(limit - step, Math.min(limit + step, justifiedByLoad)));
         }
     }
 }

@@ -35,7 +35,8 @@ public record ApiRequest(
         static final Waiting JUST_STARTED = new Waiting(0, Optional.empty(), Future::succeededFuture);
     }
 
-    ApiRequest afterQueue(long millis) {
+    /** A long poll or a waiter for a lock passes 0, because each of its later calls has the whole timeout. */
+    public ApiRequest afterQueue(long millis) {
         Waiting queued = new Waiting(millis, waiting.disconnected, waiting.recheck);
         return new ApiRequest(headers, pathVariable, query, body, authenticated, audit, ticket, queued);
     }

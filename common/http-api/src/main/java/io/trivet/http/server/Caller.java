@@ -8,10 +8,14 @@ import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
+import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,14 +27,24 @@ public final class Caller {
     private final Credentials credentials;
     private final Privilege privilege;
     private final Set<KeyCheck> checks = new LinkedHashSet<>(2);
+    private final Origin origin;
     private Identity identity;
+    private Optional<RequestQueue.Turn> turn = Optional.empty();
 
     /** @param privilege the privilege that the request's route requires */
-    public Caller(Credentials credentials, Identity identity, Privilege privilege) {
+    public Caller(Credentials credentials, Identity identity, Privilege privilege, Origin origin) {
+        this.origin = origin;
         this.credentials = credentials;
         this.identity = identity;
         this.privilege = privilege;
     }
+
+    /**
+     * Tells whether a request that has waited is still wanted and allowed.
+     *
+     * @param recheck fails if the same request would be refused now
+     */
+    public record Origin(BooleanSupplier isConnected, Function<Caller, Future<Void>> recheck) {}
 
     /** A permission that the request needs. For lists and watches, the key is a prefix. */
     public record KeyCheck(Kind kind, Bytes key) {
@@ -51,6 +65,23 @@ public final class Caller {
 
     public User user() {
         return identity.user();
+    }
+
+    /** Returns the turn that the whole request has in a queue. Only requests for keys have one. */
+    public RequestQueue.Turn turn() {
+        return turn.orElseThrow();
+    }
+
+    /** Serves the request in this turn. The caller may have lost its access during a long wait for it. */
+    public Future<Void> takeTurn(RequestQueue.Turn next) {
+        turn = Optional.of(next);
+        return next.waitedMillis() < CallerVerifier.RECHECK_MILLIS
+                ? Future.succeededFuture()
+                : origin.recheck.apply(this);
+    }
+
+    boolean isConnected() {
+        return origin.isConnected.getAsBoolean();
     }
 
     /** The distinct checks in their order, including a check that has failed. */

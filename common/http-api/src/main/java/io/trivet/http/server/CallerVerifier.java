@@ -5,6 +5,7 @@ import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.Privilege;
+import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -42,7 +43,8 @@ final class CallerVerifier {
     /** Fails with a {@link ProblemException}. The future is already complete, unless a token verifier needs time. */
     Future<Caller> identify(MultiMap headers, HttpConnection connection, Privilege privilege) {
         Credentials credentials = reader.read(headers, connection);
-        return authenticate(credentials).map(identity -> new Caller(credentials, identity, privilege));
+        Caller.Origin origin = new Caller.Origin(ClientConnection.of(connection)::isOpen, this::recheck);
+        return authenticate(credentials).map(identity -> new Caller(credentials, identity, privilege, origin));
     }
 
     /** Fails with a {@link ProblemException} if the same request would be refused now. */

@@ -4,11 +4,12 @@ import io.trivet.auth.Authenticator;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.TelemetrySource;
-import io.trivet.http.connection.ClientConnection;
+import io.trivet.http.server.RequestQueue.Work;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
 
 /** Calls the endpoints, and holds the objects that each {@link HttpExchange} of one event loop needs. */
 public final class HttpDispatcher {
@@ -22,6 +23,7 @@ public final class HttpDispatcher {
     final ResponseWriter writer;
     final LongAdder fastRequests = new LongAdder();
     private final RequestQueue queue;
+    private final ToLongFunction<ApiRequest> timeoutMillis;
 
     public HttpDispatcher(
             Vertx vertx,
@@ -30,7 +32,9 @@ public final class HttpDispatcher {
             Optional<HttpAuditor> auditor,
             RequestMemory memory,
             RequestQueue queue,
+            ToLongFunction<ApiRequest> timeoutMillis,
             Backend backend) {
+        this.timeoutMillis = timeoutMillis;
         this.vertx = vertx;
         this.settings = settings;
         this.guard = new AccessGuard(settings.access());
@@ -48,19 +52,22 @@ public final class HttpDispatcher {
     }
 
     /** Calls the endpoint for a request that has passed all checks. A request for keys waits for its turn first. */
-    Future<ApiResponse> serve(Route route, ApiRequest request, ClientConnection connection) {
-        Future<ApiResponse> response = route.kind() == Route.Kind.DATA && !route.isLongPoll(request.query())
-                ? queue.run(queued -> serveAfterQueue(route, queued), request, connection::isOpen)
+    Future<ApiResponse> serve(Route route, ApiRequest request) {
+        Future<ApiResponse> response = route.kind() == Route.Kind.DATA
+                ? serveInTurn(route, request)
                 : route.endpoint().serve(request);
         return response.map(served -> requireKeyCheck(route, request, served));
     }
 
-    /** The caller may have lost its access during a long wait. */
-    private Future<ApiResponse> serveAfterQueue(Route route, ApiRequest request) {
-        return request.waiting().queuedMillis() < CallerVerifier.RECHECK_MILLIS
-                ? route.endpoint().serve(request)
-                : callers.recheck(request.caller())
-                        .compose(allowed -> route.endpoint().serve(request));
+    private Future<ApiResponse> serveInTurn(Route route, ApiRequest request) {
+        Work.Kind kind = request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
+        return queue.run(
+                request.caller(),
+                new Work(kind, 1, 0, request.body().length),
+                timeoutMillis.applyAsLong(request),
+                turn -> request.caller()
+                        .takeTurn(turn)
+                        .compose(allowed -> route.endpoint().serve(request.afterQueue(turn.waitedMillis()))));
     }
 
     /** An endpoint that forgets to check its keys fails for every user, and therefore in its first test. */

@@ -151,9 +151,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                                     0, Optional.of(disconnected()), () -> unlessRevoked(Future.succeededFuture()))
                             : ApiRequest.Waiting.JUST_STARTED;
                     Future<ApiResponse> response = server.serve(
-                            route,
-                            new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting),
-                            connection);
+                            route, new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
                     // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })

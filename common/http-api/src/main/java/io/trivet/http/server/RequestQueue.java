@@ -3,21 +3,23 @@ package io.trivet.http.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.StartLoop;
 import io.trivet.core.data.KeyState;
-import io.trivet.http.server.Route.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /**
- * Starts the requests for keys of one event loop, as many at a time as the {@link AdaptiveRequestLimit} allows. The
- * others wait in the order of their arrival.
+ * Starts the {@link Work} of one event loop, as far as there is room for its weight. The rest waits. Users take turns
+ * by the weight of their work, so a flood delays mostly its own user.
  *
- * <p>A request is refused only if the queue is full, or once it can no longer finish in time. An earlier refusal would
- * come back at once as a retry, and cost the processor time that the node lacks.
+ * <p>Work is refused only if the queue is full, or once it can no longer finish in time. An earlier refusal would come
+ * back at once as a retry, and cost the processor time that the node lacks.
  */
 public final class RequestQueue {
     /** Renewals of leases may run beyond the limit, so that other load does not cost a client its locks. */
@@ -27,62 +29,161 @@ public final class RequestQueue {
     static final int BYTES_PER_REQUEST = 2 << 10;
 
     /**
-     * A request stops counting towards the limit after one or two of these periods. Otherwise the requests for an
-     * unavailable partition would keep all others waiting.
-     */
-    static final long PERIOD_MILLIS = 1_000;
-
-    /**
-     * A full queue shows that waiting does not slow the clients down. The same number of requests must then be refused
-     * with any queue, and a long one only adds delay and garbage collections. So the queue stays this short until it
-     * has refused nothing for a period.
+     * A full queue shows that waiting does not slow a user's clients down. The same number of requests must then be
+     * refused with any queue, and a long one only adds delay. So the user keeps this many places, until none of its
+     * requests has been refused for {@link #FLOOD_MILLIS}.
      */
     static final int MAX_WAITING_IN_FLOOD = 128;
 
+    static final long FLOOD_MILLIS = 1_000;
+
+    /** A user may hold this many times as much of the queue as is still free. So others find a place. */
+    private static final int SHARE_OF_FREE = 8;
+
+    /** Unusually slow work stops counting. Otherwise an unavailable partition would keep all others waiting. */
+    private static final int STUCK_FACTOR = 4;
+
+    private static final long MIN_STUCK_MILLIS = 1_000;
+    private static final long MAX_SAMPLE_MILLIS = 2_000;
+    private static final int SAMPLES = 8;
     private static final long WAKE_MILLIS = 100;
 
     private final Scheduler scheduler;
     private final AdaptiveRequestLimit limit;
     private final Size maxSize;
-    private final ToLongFunction<ApiRequest> timeoutMillis;
     private final Supplier<ProblemException> overloaded;
-    private final Set<Waiting> waiting = new LinkedHashSet<>();
+    private final Map<FlowName, Flow> flows = new HashMap<>();
+    private final TreeSet<Flow> nextFlows =
+            new TreeSet<>(Comparator.<Flow>comparingDouble(flow -> flow.served).thenComparingLong(flow -> flow.number));
+    private final Set<Turn> counted = new LinkedHashSet<>();
     private final StartLoop loop = new StartLoop();
-    private Period current = new Period();
-    private Period previous = new Period();
-    private long periodStart;
-    private long floodEnd;
+    private double served;
+    private double averageMillis;
+    private long lastFlowNumber;
     private long waitingBytes;
+    private long countedBytes;
+    private int countedOperations;
+    private int waiting;
     private int running;
     private int renewals;
     private boolean wakeScheduled;
 
-    /** The most requests that may run, the most that may wait, and the memory of those that wait. */
-    public record Size(int running, int waiting, long bytes) {}
+    /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
+    public record Size(int running, long runningBytes, int waiting, long waitingBytes) {}
 
     /**
-     * @param isWanted false once the client has left
-     * @param turn completes when the request may start
+     * @param operations the operations that it causes at a time
+     * @param bytes the values that it moves
+     * @param heldBytes the memory that it holds while it waits
      */
-    private record Waiting(long since, long timeoutMillis, int bytes, BooleanSupplier isWanted, Promise<Void> turn) {}
-
-    /** Counts the running requests that have started in one period. */
-    private static final class Period {
-        int running;
+    public record Work(Kind kind, int operations, long bytes, long heldBytes) {
+        /** Each kind of a user's work has its own turns, so that the user's uploads do not delay its lists. */
+        public enum Kind {
+            ORDINARY,
+            RENEWAL,
+            PAGE,
+            /** The limit on watchers bounds these reads, so they need no place. */
+            LONG_POLL
+        }
     }
 
-    public RequestQueue(
-            Scheduler scheduler,
-            Size maxSize,
-            ToLongFunction<ApiRequest> timeoutMillis,
-            Supplier<ProblemException> overloaded) {
+    private record FlowName(String user, Work.Kind kind) {}
+
+    /** The waiting work of one user and kind. The flow that has been served the least weight goes next. */
+    private final class Flow {
+        final long number = ++lastFlowNumber;
+        final Set<Turn> turns = new LinkedHashSet<>();
+        double served;
+        long floodEnd = Long.MIN_VALUE;
+        long bytes;
+
+        void charge(double weight) {
+            nextFlows.remove(this);
+            served += weight;
+            if (!turns.isEmpty()) {
+                nextFlows.add(this);
+            }
+        }
+    }
+
+    /** One piece of work, from its arrival to its end. */
+    public final class Turn {
+        private final Caller caller;
+        private final Work work;
+        private final long arrivedAt = scheduler.nowMillis();
+        private final long deadline;
+        private Promise<Void> dequeued;
+        private long startedAt = arrivedAt;
+        private int operations;
+        private boolean isRunning;
+
+        private Turn(Caller caller, Work work, long timeoutMillis) {
+            this.caller = caller;
+            this.work = work;
+            this.deadline = arrivedAt + timeoutMillis;
+            this.operations = work.operations;
+        }
+
+        public long waitedMillis() {
+            return startedAt - arrivedAt;
+        }
+
+        public long millisLeft() {
+            return Math.max(1, deadline - scheduler.nowMillis());
+        }
+
+        public boolean isIn(RequestQueue queue) {
+            return queue == RequestQueue.this;
+        }
+
+        /** Corrects the weight of a request whose operations were unknown at its start. */
+        public void weigh(int actualOperations) {
+            if (counted.contains(this)) {
+                Flow flow = flows.get(name());
+                if (flow != null) {
+                    flow.charge(weight(actualOperations - operations, 0));
+                }
+                countedOperations += actualOperations - operations;
+                operations = actualOperations;
+            }
+        }
+
+        /** Record only served work. Timeouts on a partition without a quorum must not throttle the others. */
+        public void recordLatency(int leader, long millis, int servedOperations) {
+            limit.record(leader, millis, servedOperations, countedOperations);
+        }
+
+        /** Makes room before the work has ended, because it waits for something else from now on. */
+        public void leave() {
+            if (isRunning) {
+                isRunning = false;
+                running--;
+                stopCounting();
+                startWaiting();
+            }
+        }
+
+        private void stopCounting() {
+            if (counted.remove(this)) {
+                countedOperations -= operations;
+                countedBytes -= work.bytes;
+            }
+        }
+
+        private FlowName name() {
+            return new FlowName(caller.user().name(), work.kind);
+        }
+
+        private long latestStart() {
+            return deadline - DeadlineMargin.millis(deadline - arrivedAt, 20, (long) (3 * averageMillis));
+        }
+    }
+
+    public RequestQueue(Scheduler scheduler, Size maxSize, Supplier<ProblemException> overloaded) {
         this.scheduler = scheduler;
         this.limit = new AdaptiveRequestLimit(maxSize.running);
         this.maxSize = maxSize;
-        this.timeoutMillis = timeoutMillis;
         this.overloaded = overloaded;
-        this.periodStart = scheduler.nowMillis();
-        this.floodEnd = periodStart;
     }
 
     /** Another thread may see an older value, as with {@link #waiting} and {@link #limit}. */
@@ -91,110 +192,118 @@ public final class RequestQueue {
     }
 
     public int waiting() {
-        return waiting.size();
+        return waiting;
     }
 
     public int limit() {
         return limit.current();
     }
 
-    /** Fails with a {@link ProblemException} if the request is refused. The endpoint has not seen it then. */
-    Future<ApiResponse> run(Endpoint endpoint, ApiRequest request, BooleanSupplier isWanted) {
-        if (request.isAboutLease() && renewals < RESERVED_FOR_RENEWALS) {
+    /** Fails with a {@link ProblemException} if the work is refused. It has not started then. */
+    public <T> Future<T> run(Caller caller, Work work, long timeoutMillis, Function<Turn, Future<T>> call) {
+        Turn turn = new Turn(caller, work, timeoutMillis);
+        if (work.kind == Work.Kind.RENEWAL && renewals < RESERVED_FOR_RENEWALS) {
             renewals++;
-            return call(endpoint, request).andThen(done -> renewals--);
+            return Future.succeededFuture(turn).compose(call).andThen(done -> renewals--);
         }
-        if (waiting.isEmpty() && hasFreeSlot()) {
-            return start(endpoint, request);
-        }
-        // RequestMemory limits the large bodies.
-        int bytes = BYTES_PER_REQUEST + Math.min(request.body().length, KeyState.Content.LARGE_BYTES);
-        long now = scheduler.nowMillis();
-        int places = now < floodEnd ? Math.min(MAX_WAITING_IN_FLOOD, maxSize.waiting) : maxSize.waiting;
-        if (waiting.size() >= places || waitingBytes + bytes > maxSize.bytes) {
-            floodEnd = now + PERIOD_MILLIS;
+        return waiting == 0 && hasRoom() ? start(turn, call) : enqueue(turn).compose(now -> start(turn, call));
+    }
+
+    private <T> Future<T> start(Turn turn, Function<Turn, Future<T>> call) {
+        turn.startedAt = scheduler.nowMillis();
+        turn.isRunning = true;
+        running++;
+        counted.add(turn);
+        countedOperations += turn.operations;
+        countedBytes += turn.work.bytes;
+        return Future.succeededFuture(turn).compose(call).andThen(done -> {
+            long tookMillis = scheduler.nowMillis() - turn.startedAt;
+            // Work that ran into its deadline says nothing about the speed of the rest.
+            if (turn.isRunning && tookMillis < (turn.deadline - turn.startedAt) * 9 / 10) {
+                averageMillis += (Math.min(tookMillis, MAX_SAMPLE_MILLIS) - averageMillis) / SAMPLES;
+            }
+            turn.leave();
+        });
+    }
+
+    private Future<Void> enqueue(Turn turn) {
+        Flow flow = flows.computeIfAbsent(turn.name(), first -> new Flow());
+        wakeLater();
+        long bytes = placeBytes(turn.work);
+        boolean floods = scheduler.nowMillis() < flow.floodEnd && flow.turns.size() >= MAX_WAITING_IN_FLOOD;
+        if (floods || flow.bytes > SHARE_OF_FREE * (maxSize.waitingBytes - waitingBytes - bytes)) {
+            flow.floodEnd = scheduler.nowMillis() + FLOOD_MILLIS;
             return Future.failedFuture(overloaded.get());
         }
-        long timeout = timeoutMillis.applyAsLong(request);
-        Waiting entry = new Waiting(now, timeout, bytes, isWanted, Promise.promise());
-        waiting.add(entry);
+        turn.dequeued = Promise.promise();
+        flow.turns.add(turn);
+        flow.bytes += bytes;
         waitingBytes += bytes;
-        wakeLater();
-        Scheduler.Cancellable expiry = scheduler.schedule(maxWaitMillis(timeout), () -> dequeue(entry, false));
-        return entry.turn
-                .future()
-                .andThen(dequeued -> expiry.cancel())
-                .compose(turn -> start(endpoint, request.afterQueue(scheduler.nowMillis() - entry.since)));
+        waiting++;
+        // A flow gets no credit for the time in which it had no work.
+        flow.charge(Math.max(0, served - flow.served));
+        Scheduler.Cancellable expiry =
+                scheduler.schedule(turn.latestStart() - turn.arrivedAt, () -> dequeue(flow, turn, false));
+        return turn.dequeued.future().andThen(done -> expiry.cancel());
     }
 
-    private long maxWaitMillis(long timeout) {
-        return timeout - DeadlineMargin.millis(timeout, 20, 3 * limit.averageMillis());
+    /** One measure bounds both the number and the memory. {@link RequestMemory} limits the large bodies. */
+    private long placeBytes(Work work) {
+        long bytes = BYTES_PER_REQUEST + Math.min(work.heldBytes, KeyState.Content.LARGE_BYTES);
+        return work.kind == Work.Kind.LONG_POLL
+                ? 0
+                : Math.max(bytes, maxSize.waitingBytes / Math.max(1, maxSize.waiting));
     }
 
-    /** Turns an exception into a failed future. */
-    private static Future<ApiResponse> call(Endpoint endpoint, ApiRequest request) {
-        return Future.succeededFuture(request).compose(endpoint::serve);
-    }
-
-    /** Record only served operations. Timeouts on a partition without a quorum must not throttle the others. */
-    public void recordLatency(int leader, long millis) {
-        limit.record(leader, millis, recentlyStarted());
-    }
-
-    private boolean hasFreeSlot() {
-        return recentlyStarted() < limit.current() && running < maxSize.running;
-    }
-
-    private int recentlyStarted() {
-        long now = scheduler.nowMillis();
-        if (now - periodStart >= PERIOD_MILLIS) {
-            periodStart = now;
-            previous = current;
-            current = new Period();
+    private void dequeue(Flow flow, Turn turn, boolean mayStart) {
+        flow.turns.remove(turn);
+        flow.bytes -= placeBytes(turn.work);
+        waitingBytes -= placeBytes(turn.work);
+        waiting--;
+        flow.charge(mayStart ? weight(turn.operations, turn.work.bytes) : 0);
+        if (mayStart) {
+            turn.dequeued.complete();
+        } else {
+            turn.dequeued.fail(overloaded.get());
         }
-        return current.running + previous.running;
     }
 
-    private Future<ApiResponse> start(Endpoint endpoint, ApiRequest request) {
-        Period period = current;
-        period.running++;
-        running++;
-        return call(endpoint, request).andThen(done -> {
-            period.running--;
-            running--;
-            startWaiting();
-        });
+    /** Returns the part of the capacity that this work takes. */
+    private double weight(int operations, long bytes) {
+        return (double) operations / limit.current() + (double) bytes / maxSize.runningBytes;
+    }
+
+    /** The last work may exceed the capacity. Otherwise heavy work would never fit. */
+    private boolean hasRoom() {
+        return weight(countedOperations, countedBytes) < 1 && running < maxSize.running;
     }
 
     private void startWaiting() {
         // Every request ends here, so the usual case should not allocate the lambdas below.
-        if (waiting.isEmpty()) {
+        if (waiting == 0) {
             return;
         }
-        loop.runWhile(() -> !waiting.isEmpty() && hasFreeSlot(), () -> {
-            Waiting next = waiting.iterator().next();
-            boolean inTime = scheduler.nowMillis() - next.since <= maxWaitMillis(next.timeoutMillis);
-            dequeue(next, inTime && next.isWanted.getAsBoolean());
+        loop.runWhile(() -> waiting > 0 && hasRoom(), () -> {
+            Flow flow = nextFlows.first();
+            Turn turn = flow.turns.iterator().next();
+            served = flow.served;
+            dequeue(flow, turn, scheduler.nowMillis() <= turn.latestStart() && turn.caller.isConnected());
         });
     }
 
-    private void dequeue(Waiting entry, boolean mayStart) {
-        waiting.remove(entry);
-        waitingBytes -= entry.bytes;
-        if (mayStart) {
-            entry.turn.complete();
-        } else {
-            entry.turn.fail(overloaded.get());
-        }
-    }
-
-    /** Starts requests also while none finishes. */
+    /** Starts work also while none finishes, and forgets the flows that have no work and are not ahead. */
     private void wakeLater() {
-        if (!wakeScheduled && !waiting.isEmpty()) {
+        if (!wakeScheduled && !flows.isEmpty()) {
             wakeScheduled = true;
             scheduler.schedule(WAKE_MILLIS, () -> {
                 wakeScheduled = false;
+                double stuckSince = scheduler.nowMillis() - Math.max(MIN_STUCK_MILLIS, STUCK_FACTOR * averageMillis);
+                counted.stream()
+                        .takeWhile(turn -> turn.startedAt <= stuckSince)
+                        .toList()
+                        .forEach(Turn::stopCounting);
                 startWaiting();
+                flows.values().removeIf(flow -> flow.turns.isEmpty() && (waiting == 0 || flow.served <= served));
                 wakeLater();
             });
         }

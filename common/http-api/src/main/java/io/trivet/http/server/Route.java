@@ -35,7 +35,7 @@ public record Route(
 
     /** Determines which limits apply. */
     public enum Kind {
-        /** Reads or writes keys. Rejected during overload. */
+        /** Reads or writes keys. Waits in the {@link RequestQueue} during overload. */
         DATA,
         /** An admin command. Exempt from the request limit, because it may be the cure for the overload. */
         ADMIN,
@@ -68,7 +68,6 @@ public record Route(
         return kind == Kind.DATA || privilege == Privilege.KEYS;
     }
 
-    /** Long polls do not count towards the request limit. */
     boolean isLongPoll(QueryParameters query) {
         return disconnects != Disconnects.IGNORED && query.has(WAIT);
     }

@@ -20,6 +20,7 @@ import io.trivet.http.service.ListParameters.ResultPage;
 import io.trivet.http.service.ReadResponse.Consistency;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Reads, writes and lists keys for all three APIs, so that they follow the same rules. Every outcome other than success
@@ -27,17 +28,30 @@ import java.util.Optional;
  */
 public final class KeyValueService {
     private final Backend backend;
+    private final ClusterCalls calls;
+    private final BiFunction<Caller, GatewayRequest, Future<GatewayResult>> operations;
     private final HttpApiSettings settings;
     private final ClusterLookup names;
     private final OutcomeMapper outcomes;
     private final WorkerStorageReader storage;
 
-    public KeyValueService(Backend backend, HttpApiSettings settings) {
+    public KeyValueService(Backend backend, ClusterCalls calls, HttpApiSettings settings) {
+        this(backend, calls, calls::submit, settings);
+    }
+
+    private KeyValueService(
+            Backend backend,
+            ClusterCalls calls,
+            BiFunction<Caller, GatewayRequest, Future<GatewayResult>> operations,
+            HttpApiSettings settings) {
+        this.calls = calls;
+        this.operations = operations;
         this.backend = backend;
         this.settings = settings;
         this.names = new ClusterLookup(backend.cluster());
         this.outcomes = new OutcomeMapper(names);
-        this.storage = new WorkerStorageReader(backend, names, settings.sizes().page());
+        this.storage =
+                new WorkerStorageReader(backend, calls, names, settings.sizes().page());
     }
 
     /**
@@ -52,6 +66,15 @@ public final class KeyValueService {
         public WriteOptions withCondition(Precondition other) {
             return new WriteOptions(caller, audit, other, timeoutMillis, id);
         }
+    }
+
+    /** Returns a service for one request, whose operations take this way instead. */
+    public KeyValueService through(Backend.Operations other) {
+        return new KeyValueService(backend, calls, (caller, operation) -> other.submit(operation), settings);
+    }
+
+    public ClusterCalls calls() {
+        return calls;
     }
 
     public ClusterLookup names() {
@@ -104,7 +127,7 @@ public final class KeyValueService {
                 user.read().covers(key) ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 options.timeoutMillis(),
                 options.id());
-        return backend.operations().submit(operation).map(result -> {
+        return operations.apply(options.caller(), operation).map(result -> {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
             return outcomes.requireWritten(result, options.id().isPresent());
         });
@@ -122,7 +145,7 @@ public final class KeyValueService {
         // Session reads go to the leader, which is never behind a client. So the header is only validated.
         request.header(ApiHeaders.SEEN).ifPresent(etag -> PreconditionParser.parseSingleTag("Trivet-Seen", etag));
         if (consistency != Consistency.LOCAL) {
-            return readFromLeader(key, consistency, timeoutMillis);
+            return readFromLeader(request.caller(), key, consistency, timeoutMillis);
         }
         int worker = storage.worker(request.query());
         return storage.row(worker, key, timeoutMillis)
@@ -131,12 +154,12 @@ public final class KeyValueService {
 
     public Future<ReadResponse> readLinearizable(Caller caller, Bytes key, long timeoutMillis) {
         caller.requireRead(key);
-        return readFromLeader(key, Consistency.LINEARIZABLE, timeoutMillis);
+        return readFromLeader(caller, key, Consistency.LINEARIZABLE, timeoutMillis);
     }
 
-    private Future<ReadResponse> readFromLeader(Bytes key, Consistency consistency, long timeoutMillis) {
+    private Future<ReadResponse> readFromLeader(Caller caller, Bytes key, Consistency consistency, long timeoutMillis) {
         GatewayRequest operation = GatewayRequest.of(key, new Action.Get()).withTimeoutMillis(timeoutMillis);
-        return backend.operations().submit(operation).map(result -> {
+        return operations.apply(caller, operation).map(result -> {
             GatewayResult.Found found = outcomes.requireFound(result);
             return requireValue(found.row(), found.worker(), consistency, Optional.of(found.id()));
         });
@@ -162,8 +185,11 @@ public final class KeyValueService {
     public Future<ResultPage> list(
             Caller caller, Bytes prefix, ListParameters parameters, int pageBytes, long timeoutMillis) {
         caller.requireList(prefix);
-        return backend.listing()
-                .page(parameters.query(prefix, pageBytes, timeoutMillis))
+        return calls.page(
+                        caller,
+                        parameters,
+                        timeoutMillis,
+                        left -> backend.listing().page(parameters.query(prefix, pageBytes, left)))
                 .map(page -> ResultPage.of(page, pageBytes))
                 .recover(OutcomeMapper::mapUnavailable);
     }

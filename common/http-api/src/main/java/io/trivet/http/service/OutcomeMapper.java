@@ -5,7 +5,7 @@ import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Served;
-import io.trivet.http.backend.UnavailableException;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;

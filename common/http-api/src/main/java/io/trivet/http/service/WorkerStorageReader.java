@@ -2,8 +2,8 @@ package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.http.backend.Backend;
-import io.trivet.http.backend.KeyListing.Page;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
@@ -16,10 +16,12 @@ import java.util.Optional;
 /** Reads the rows that a single worker stores. No leader is involved, so this class filters out expired keys. */
 public final class WorkerStorageReader {
     private final Backend backend;
+    private final ClusterCalls calls;
     private final ClusterLookup names;
     private final int pageBytes;
 
-    WorkerStorageReader(Backend backend, ClusterLookup names, int pageBytes) {
+    WorkerStorageReader(Backend backend, ClusterCalls calls, ClusterLookup names, int pageBytes) {
+        this.calls = calls;
         this.backend = backend;
         this.names = names;
         this.pageBytes = pageBytes;
@@ -54,8 +56,12 @@ public final class WorkerStorageReader {
     public Future<ResultPage> page(Caller caller, int worker, ListParameters parameters, long timeoutMillis) {
         // Filtering the page would not be enough, because its 'next' token contains a key.
         caller.requireList(Bytes.EMPTY);
-        return backend.storage()
-                .page(worker, parameters.after(), parameters.limit(), parameters.values(), timeoutMillis)
+        return calls.page(
+                        caller,
+                        parameters,
+                        timeoutMillis,
+                        left -> backend.storage()
+                                .page(worker, parameters.after(), parameters.limit(), parameters.values(), left))
                 .map(this::toResultPage)
                 .recover(OutcomeMapper::mapUnavailable);
     }

@@ -15,6 +15,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ApiHeaders;
+import io.trivet.http.service.KeyValueService;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -39,8 +40,8 @@ public final class CausalSessions {
     }
 
     /** @param create makes an endpoint that runs one operation for each request */
-    public Route.Endpoint allowIn(Function<Backend, Route.Endpoint> create) {
-        Route.Endpoint plain = create.apply(backend);
+    public Route.Endpoint allowIn(KeyValueService service, Function<KeyValueService, Route.Endpoint> create) {
+        Route.Endpoint plain = create.apply(service);
         return request -> {
             Optional<String> consistency = request.query().get("consistency");
             if (!request.headers().contains(ApiHeaders.SESSION) && !consistency.equals(Optional.of("causal"))) {
@@ -49,10 +50,10 @@ public final class CausalSessions {
             if (consistency.equals(Optional.of("local"))) {
                 throw malformed("cannot be combined with consistency=local");
             }
-            Turn turn = new Turn(parse(request.listHeader(ApiHeaders.SESSION).orElse(NEW)));
-            return create.apply(backend.with(new Backend.GatewayCalls(turn, backend.transactions())))
-                    .serve(request)
-                    .transform(turn::addToken);
+            Turn turn = new Turn(
+                    parse(request.listHeader(ApiHeaders.SESSION).orElse(NEW)),
+                    operation -> service.calls().submit(request.caller(), operation));
+            return create.apply(service.through(turn)).serve(request).transform(turn::addToken);
         };
     }
 
@@ -90,10 +91,12 @@ public final class CausalSessions {
     /** One request of a session. */
     private final class Turn implements Backend.Operations {
         private final List<CausalRequest.Token> past;
+        private final Backend.Operations queued;
         private Optional<String> next = Optional.empty();
         private long deadline;
 
-        Turn(List<CausalRequest.Token> past) {
+        Turn(List<CausalRequest.Token> past, Backend.Operations queued) {
+            this.queued = queued;
             this.past = past;
         }
 
@@ -132,7 +135,7 @@ public final class CausalSessions {
         private Future<GatewayResult> send(GatewayRequest operation) {
             long millisLeft = deadline - scheduler.nowMillis();
             return millisLeft > 0
-                    ? backend.operations().submit(operation.withTimeoutMillis(millisLeft))
+                    ? queued.submit(operation.withTimeoutMillis(millisLeft))
                     : Future.failedFuture(LinkException.UNAVAILABLE);
         }
 

@@ -3,10 +3,11 @@ package io.trivet.http.site;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.sharing.ProposedPlan;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.sharing.SitePlan;
-import io.trivet.http.backend.KeyListing;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.Future;
@@ -61,7 +62,7 @@ final class ExistingKeyCheck {
         if (proposal.homes().get(prefix).isPresent()) {
             return Optional.empty();
         }
-        for (KeyListing.Item item : page.items()) {
+        for (ListedKey item : page.items()) {
             if (item.size() > SharedKeyRules.MAX_BYTES_WITHOUT_HOME) {
                 throw refusal(
                         "The value of '" + item.key().text()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Random;
 import java.util.function.IntBinaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the request limit follows the latency. */
@@ -22,7 +23,7 @@ class AdaptiveRequestLimitTest {
         for (int round = 0; round < roundTrips; round++) {
             int running = limit.current();
             for (int i = 0; i < running; i++) {
-                limit.record(i % 3, latency.applyAsInt(running, i % 3), limit.current());
+                limit.record(i % 3, latency.applyAsInt(running, i % 3), 1, limit.current());
             }
         }
         return limit.current();
@@ -32,9 +33,19 @@ class AdaptiveRequestLimitTest {
     void growsWhileOperationsAreFastAndReturnsWhenTheLoadEnds() {
         assertEquals(MAX, after(12, (running, leader) -> 5));
 
-        limit.record(0, 5, 1);
+        IntStream.range(0, 2 * MAX).forEach(i -> limit.record(0, 5, 1, 1));
 
         assertEquals(AdaptiveRequestLimit.IDLE_LIMIT, limit.current());
+    }
+
+    @Test
+    void theEndOfABatchDoesNotSlowTheNextOne() {
+        after(7, (running, leader) -> 5);
+        for (int running = 1_000; running > 0; running--) {
+            limit.record(0, 5, 1, running);
+        }
+
+        assertTrue(limit.current() > 500);
     }
 
     @Test
@@ -62,9 +73,9 @@ class AdaptiveRequestLimitTest {
     @Test
     void respectsAMaximumBelowTheUsualMinimum() {
         AdaptiveRequestLimit low = new AdaptiveRequestLimit(5);
-        low.record(0, 2_000, 5);
+        low.record(0, 2_000, 1, 5);
         assertEquals(5, low.current());
-        low.record(0, 1, 5);
+        low.record(0, 1, 1, 5);
         assertEquals(5, low.current());
     }
 }

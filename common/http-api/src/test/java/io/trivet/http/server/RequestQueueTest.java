@@ -3,83 +3,128 @@ package io.trivet.http.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.auth.Credentials;
+import io.trivet.auth.Identity;
+import io.trivet.auth.KeyPrefixes;
+import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
+import io.trivet.auth.UserRole;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.http.server.RequestQueue.Work;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests when a request starts, waits or is refused. */
+/** Tests when a call starts, waits or is refused. */
 class RequestQueueTest {
     private static final int LIMIT = AdaptiveRequestLimit.IDLE_LIMIT;
-    private static final int PLACES = 10;
+    private static final int PLACES = 9;
+    private static final int WINDOW_BYTES = 1 << 20;
+    private static final Work KEY = new Work(Work.Kind.ORDINARY, 1, 0, 0);
+    private static final Work HEAVY = new Work(Work.Kind.ORDINARY, 2 * LIMIT, 0, 0);
     private static final ProblemException OVERLOADED = new ProblemException(ProblemType.OVERLOADED, "overloaded");
 
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final List<ApiRequest> started = new ArrayList<>();
-    private final List<Promise<ApiResponse>> results = new ArrayList<>();
-    private RequestQueue queue = newQueue(LIMIT, PLACES);
+    private final List<String> started = new ArrayList<>();
+    private final List<Promise<Void>> results = new ArrayList<>();
+    private RequestQueue queue = newQueue(PLACES);
+    private boolean connected = true;
+    private Future<Void> access = Future.succeededFuture();
 
-    private RequestQueue newQueue(int maxRequests, int places) {
+    private RequestQueue newQueue(int places) {
+        long bytes = 2L * places * RequestQueue.BYTES_PER_REQUEST;
         return new RequestQueue(
-                scheduler,
-                new RequestQueue.Size(maxRequests, places - 1, (long) places * RequestQueue.BYTES_PER_REQUEST),
-                request -> Long.parseLong(request.query().get("timeout").orElse("5000")),
-                () -> OVERLOADED);
+                scheduler, new RequestQueue.Size(4 * LIMIT, WINDOW_BYTES, places, bytes), () -> OVERLOADED);
     }
 
-    private static ApiRequest request(String query, int bodyBytes) {
-        return new ApiRequest(
-                HttpHeaders.headers().add(HttpHeaders.IF_MATCH, "*"),
-                "",
-                QueryParameters.parse(query),
-                new byte[bodyBytes],
-                Optional.empty(),
-                Optional.empty(),
-                null,
-                ApiRequest.Waiting.JUST_STARTED);
+    private Caller request(String name) {
+        User user = new User(name, UserRole.OPERATOR, KeyPrefixes.ALL, KeyPrefixes.ALL);
+        return new Caller(
+                new Credentials.None(),
+                new Identity(user, "none", Optional.empty()),
+                Privilege.KEYS,
+                new Caller.Origin(() -> connected, caller -> access));
     }
 
-    private Future<ApiResponse> serve(ApiRequest request) {
-        started.add(request);
-        return Future.future(results::add);
+    /** Returns the time that the call had left. */
+    private Future<Long> submit(Caller caller, Work work, long timeoutMillis) {
+        return queue.run(
+                caller,
+                work,
+                timeoutMillis,
+                turn -> caller.takeTurn(turn).compose(allowed -> {
+                    started.add(caller.user().name());
+                    return Future.<Void>future(results::add).map(turn.millisLeft());
+                }));
     }
 
-    private Future<ApiResponse> submit(String query) {
-        return queue.run(this::serve, request(query, 0), () -> true);
+    private Future<Long> submit(String user, Work work) {
+        return submit(request(user), work, 5_000);
     }
 
     private void takeAllSlots() {
-        IntStream.range(0, LIMIT).forEach(i -> submit(""));
+        IntStream.range(0, LIMIT).forEach(i -> submit("ann", KEY));
         started.clear();
     }
 
     @Test
-    void requestsStartInTheirOrderAndKnowHowLongTheyHaveWaited() {
+    void aCallWaitsForRoomAndGetsTheTimeThatIsLeft() {
         takeAllSlots();
-        submit("first");
-        submit("second");
+        Future<Long> first = submit("ann", KEY);
+        submit("ann", KEY);
         scheduler.advance(300);
         assertEquals(0, started.size());
 
         results.get(0).fail("a failure makes room too");
-
         assertEquals(1, started.size());
-        assertTrue(started.get(0).query().has("first"));
-        assertEquals(300, started.get(0).waiting().queuedMillis());
+        results.get(LIMIT).complete();
+
+        assertEquals(4_700, first.result());
     }
 
     @Test
-    void aRequestIsRefusedOnlyWhenItsTimeIsNearlyUp() {
+    void operationsAndBytesShareTheCapacity() {
+        submit("ann", new Work(Work.Kind.ORDINARY, LIMIT / 2, 0, 0));
+        submit("ann", new Work(Work.Kind.ORDINARY, 1, WINDOW_BYTES / 2, 0));
+        submit("ann", KEY);
+
+        assertEquals(2, started.size());
+    }
+
+    @Test
+    void usersTakeTurnsByTheWeightOfTheirWork() {
+        IntStream.range(0, 4).forEach(i -> submit("ann", HEAVY));
+        IntStream.range(0, 4).forEach(i -> submit("bob", new Work(Work.Kind.ORDINARY, LIMIT, 0, 0)));
+
+        IntStream.range(0, 6).forEach(i -> results.get(i).complete());
+
+        assertEquals(List.of("ann", "ann", "bob", "bob", "ann", "bob", "bob"), started);
+    }
+
+    @Test
+    void aFloodLeavesAPlaceAndTheNextTurnToAnotherUser() {
         takeAllSlots();
-        Future<ApiResponse> patient = submit("timeout=5000");
-        Future<ApiResponse> hurried = submit("timeout=1000");
+        IntStream.range(0, 2 * PLACES).forEach(i -> submit("ann", KEY));
+        assertSame(OVERLOADED, submit("ann", KEY).cause());
+        results.get(0).complete();
+
+        submit("bob", KEY);
+        results.get(1).complete();
+
+        assertEquals(List.of("ann", "bob"), started);
+    }
+
+    @Test
+    void aCallIsRefusedOnlyWhenItsTimeIsNearlyUp() {
+        takeAllSlots();
+        Future<Long> patient = submit("ann", KEY);
+        Future<Long> hurried = submit(request("ann"), KEY, 1_000);
 
         scheduler.advance(750);
         assertFalse(hurried.isComplete());
@@ -91,64 +136,125 @@ class RequestQueueTest {
     }
 
     @Test
-    void theQueueIsBoundedInBytes() {
-        takeAllSlots();
-        int bytes = (PLACES - 2) * RequestQueue.BYTES_PER_REQUEST;
-
-        assertFalse(queue.run(this::serve, request("", bytes), () -> true).isComplete());
-        assertFalse(submit("").isComplete());
-        assertSame(OVERLOADED, submit("").cause());
-
-        results.get(0).complete();
-        assertFalse(submit("").isComplete());
-    }
-
-    @Test
     void theQueueIsBoundedInNumber() {
         takeAllSlots();
-        IntStream.range(0, PLACES - 1).forEach(i -> assertFalse(submit("").isComplete()));
 
-        assertSame(OVERLOADED, submit("").cause());
+        IntStream.range(0, 2 * PLACES).forEach(i -> submit("user" + i, KEY));
+
+        assertEquals(PLACES, queue.waiting());
     }
 
     @Test
-    void aFloodKeepsTheQueueShortUntilItEnds() {
-        queue = newQueue(LIMIT, 2 * RequestQueue.MAX_WAITING_IN_FLOOD);
+    void theQueueIsBoundedInBytes() {
         takeAllSlots();
-        IntStream.range(0, 2 * RequestQueue.MAX_WAITING_IN_FLOOD).forEach(i -> submit(""));
-        IntStream.range(0, LIMIT).forEach(i -> results.get(i).complete());
+        Work large = new Work(Work.Kind.ORDINARY, 1, 0, PLACES * RequestQueue.BYTES_PER_REQUEST);
 
-        assertSame(OVERLOADED, submit("").cause());
-        scheduler.advance(RequestQueue.PERIOD_MILLIS);
-        assertFalse(submit("").isComplete());
+        assertFalse(submit("ann", large).isComplete());
+        assertSame(OVERLOADED, submit("bob", large).cause());
+    }
+
+    @Test
+    void aUserWhoseQueueKeepsEmptyingGetsOnlyItsShare() {
+        submit("ann", HEAVY);
+        IntStream.range(0, 4).forEach(i -> submit("bob", HEAVY));
+        for (int i = 0; i < 6; i++) {
+            if (started.get(i).equals("ann")) {
+                submit("ann", HEAVY);
+            }
+            scheduler.advance(150);
+            results.get(i).complete();
+        }
+
+        assertEquals(3, Collections.frequency(started, "bob"));
+    }
+
+    @Test
+    void aRequestThatLeavesMakesRoomAndOneThatWeighsMoreTakesIt() {
+        Caller transaction = request("ann");
+        submit(transaction, KEY, 5_000);
+        transaction.turn().weigh(LIMIT);
+        submit("bob", KEY);
+        assertEquals(List.of("ann"), started);
+
+        transaction.turn().leave();
+        results.get(0).complete();
+
+        assertEquals(List.of("ann", "bob"), started);
+        assertEquals(1, queue.running());
+    }
+
+    @Test
+    void aFloodKeepsItsQueueShortUntilItEnds() {
+        queue = newQueue(2 * RequestQueue.MAX_WAITING_IN_FLOOD);
+        takeAllSlots();
+        IntStream.range(0, 2 * RequestQueue.MAX_WAITING_IN_FLOOD).forEach(i -> submit("ann", KEY));
+        IntStream.range(0, LIMIT).forEach(i -> results.get(i).complete());
+        assertSame(OVERLOADED, submit("ann", KEY).cause());
+
+        scheduler.advance(RequestQueue.FLOOD_MILLIS);
+
+        assertFalse(submit("ann", KEY).isComplete());
     }
 
     @Test
     void aRequestWhoseClientHasLeftNeverStarts() {
         takeAllSlots();
-        queue.run(this::serve, request("", 0), () -> false);
+        submit("ann", KEY);
+        connected = false;
+
         results.get(0).complete();
 
         assertEquals(0, started.size());
+        assertEquals(LIMIT - 1, queue.running());
+    }
+
+    @Test
+    void aUserWhoLosesItsAccessDuringALongWaitIsRefused() {
+        takeAllSlots();
+        Future<Long> revoked = submit("bob", KEY);
+        access = Future.failedFuture("revoked");
+
+        scheduler.advance(2 * CallerVerifier.RECHECK_MILLIS);
+
+        assertEquals("revoked", revoked.cause().getMessage());
     }
 
     @Test
     void onlyAFewRenewalsPassTheQueue() {
         takeAllSlots();
-        IntStream.rangeClosed(0, RequestQueue.RESERVED_FOR_RENEWALS).forEach(i -> submit("touch"));
+
+        IntStream.rangeClosed(0, RequestQueue.RESERVED_FOR_RENEWALS)
+                .forEach(i -> submit("ann", new Work(Work.Kind.RENEWAL, 1, 0, 0)));
 
         assertEquals(RequestQueue.RESERVED_FOR_RENEWALS, started.size());
         assertEquals(1, queue.waiting());
     }
 
     @Test
-    void stuckRequestsGiveUpTheirSlots() {
-        queue = newQueue(2 * LIMIT, PLACES);
+    void stuckCallsStopCountingAlsoAfterManyTimeouts() {
+        for (int i = 0; i < 20; i++) {
+            submit("ann", HEAVY);
+            scheduler.advance(5_000);
+            results.get(i).complete();
+        }
+        submit("ann", HEAVY);
+        submit("ann", HEAVY);
+
+        scheduler.advance(1_200);
+
+        assertEquals(22, started.size());
+    }
+
+    /** The stack would overflow if each call started the next one recursively. */
+    @Test
+    void startsManyLongPollsThatEndImmediately() {
         takeAllSlots();
-        submit("");
+        Work read = new Work(Work.Kind.LONG_POLL, 1, 0, 0);
+        IntStream.range(0, 100_000).forEach(i -> queue.run(request("ann"), read, 5_000, Future::succeededFuture));
+        assertEquals(100_000, queue.waiting());
 
-        scheduler.advance(3 * RequestQueue.PERIOD_MILLIS);
+        results.get(0).complete();
 
-        assertEquals(1, started.size());
+        assertEquals(0, queue.waiting());
     }
 }

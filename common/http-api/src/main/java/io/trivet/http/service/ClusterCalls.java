@@ -1,0 +1,241 @@
+package io.trivet.http.service;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Decision;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionOutcome;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.StoredLimit;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.RequestQueue;
+import io.trivet.http.server.RequestQueue.Turn;
+import io.trivet.http.server.RequestQueue.Work;
+import io.vertx.core.Future;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Weighs the calls that a user's request makes to the cluster. A request that turns out to be heavy gives up its turn,
+ * and waits in one of the other {@link Queues}. So a small request never waits for a heavy one.
+ *
+ * <p>The size of stored values is not known in advance, so the first attempt accepts only small ones. If a leader
+ * reports a larger value, the call queues with its real weight. It holds no memory for the value meanwhile.
+ */
+public final class ClusterCalls {
+    private static final int SMALL_BYTES = KeyState.Content.LARGE_BYTES;
+    private static final int MAX_LIGHT_OPERATIONS = 16;
+
+    /** A page asks every partition, but each costs much less than an operation. */
+    private static final int OPERATIONS_PER_PAGE = 16;
+
+    /** The estimated memory for one listed key without its value, as objects plus JSON. */
+    private static final int BYTES_PER_LISTED_KEY = 512;
+
+    /** A write waits for the running commit, for its own, and sometimes for those of background work. */
+    private static final int COMMITS_PER_WRITE = 4;
+
+    private static final int WRITES_PER_TRANSACTION = 3;
+
+    /** Transactions and pages have several leaders. A queue compares their latency only with others of their kind. */
+    private static final int SEVERAL_LEADERS = -1;
+
+    private static final long RETRY_MILLIS = 200;
+
+    private final Backend backend;
+    private final Queues queues;
+    private final RequestMemory memory;
+    private final Scheduler scheduler;
+
+    /**
+     * @param requests admits every request for keys
+     * @param bulk for requests with many operations, and for the reads of long polls
+     * @param transfers for large values and pages. It is apart from {@code bulk}, because batches need both.
+     */
+    public record Queues(RequestQueue requests, RequestQueue bulk, RequestQueue transfers) {}
+
+    public ClusterCalls(Backend backend, Queues queues, RequestMemory memory, Scheduler scheduler) {
+        this.backend = backend;
+        this.queues = queues;
+        this.memory = memory;
+        this.scheduler = scheduler;
+    }
+
+    /** Runs the rest of a request that causes this many operations at a time. */
+    public <T> Future<T> withOperations(Caller caller, int operations, long timeoutMillis, Supplier<Future<T>> rest) {
+        if (operations <= MAX_LIGHT_OPERATIONS) {
+            caller.turn().weigh(operations);
+            return Future.succeededFuture().compose(now -> rest.get());
+        }
+        caller.turn().leave();
+        Work work = new Work(Work.Kind.ORDINARY, operations, 0, (long) operations * ResultJson.BYTES_PER_OPERATION);
+        return queues.bulk.run(
+                caller, work, timeoutMillis, turn -> caller.takeTurn(turn).compose(allowed -> rest.get()));
+    }
+
+    /** One change can wake all long polls, and each read holds its own copy of the value. */
+    public <T> Future<T> readForLongPoll(Caller caller, long timeoutMillis, Supplier<Future<T>> read) {
+        return queues.bulk.run(
+                caller,
+                new Work(Work.Kind.LONG_POLL, 1, 0, 0),
+                timeoutMillis,
+                turn -> caller.takeTurn(turn).compose(allowed -> read.get()));
+    }
+
+    public Future<GatewayResult> submit(Caller caller, GatewayRequest operation) {
+        long deadline = scheduler.nowMillis() + operation.timeoutMillis();
+        if (operation.isRead()) {
+            return send(caller, limited(operation, SMALL_BYTES))
+                    .compose(result -> rereadIfLarge(caller, operation, result, deadline));
+        }
+        int bytes = operation.action().largeBytes();
+        return bytes == 0
+                ? send(caller, operation)
+                : transfer(
+                        caller,
+                        new Work(Work.Kind.ORDINARY, 1, bytes, bytes),
+                        0,
+                        deadline,
+                        turn -> backend.operations().submit(operation.withTimeoutMillis(turn.millisLeft())));
+    }
+
+    private Future<GatewayResult> send(Caller caller, GatewayRequest operation) {
+        long start = scheduler.nowMillis();
+        return backend.operations().submit(operation).onSuccess(result -> {
+            if (result instanceof GatewayResult.Served served) {
+                caller.turn().recordLatency(served.worker(), loadMillis(start, operation.isRead() ? 0 : 1), 1);
+            }
+        });
+    }
+
+    /** Slow disks are not overload. */
+    private long loadMillis(long start, int writes) {
+        long diskMillis =
+                writes * COMMITS_PER_WRITE * backend.cluster().roundTrips().commitMillis();
+        return Math.max(0, scheduler.nowMillis() - start - diskMillis);
+    }
+
+    private static GatewayRequest limited(GatewayRequest read, int maxBytes) {
+        return read.withAction(new Action.Get(maxBytes, ((Action.Get) read.action()).evenIfDeleted()));
+    }
+
+    /** Allows for some growth of the value. Otherwise a reader might never catch up with a writer that appends. */
+    private Future<GatewayResult> rereadIfLarge(
+            Caller caller, GatewayRequest read, GatewayResult result, long deadline) {
+        if (!(result instanceof GatewayResult.TooLarge large)) {
+            return Future.succeededFuture(result);
+        }
+        GatewayRequest again = limited(read, large.size() + large.size() / 4);
+        Work work = new Work(Work.Kind.ORDINARY, 1, large.size(), 0);
+        return transfer(
+                        caller,
+                        work,
+                        large.size(),
+                        deadline,
+                        turn -> backend.operations().submit(again.withTimeoutMillis(turn.millisLeft())))
+                .compose(next -> rereadIfLarge(caller, read, next, deadline));
+    }
+
+    /** Fails only if the transaction has changed nothing, or after a bug. */
+    public Future<TransactionOutcome> run(Caller caller, TransactionRequest transaction) {
+        int smallReads = Math.min(transaction.maxReadBytes(), SMALL_BYTES);
+        return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0);
+    }
+
+    /** Runs a transaction again if its values turn out to be large. */
+    private final class TransactionRun {
+        private final Caller caller;
+        private final TransactionRequest transaction;
+        private final long deadline;
+
+        TransactionRun(Caller caller, TransactionRequest transaction) {
+            this.caller = caller;
+            this.transaction = transaction;
+            this.deadline = scheduler.nowMillis() + transaction.timeoutMillis();
+        }
+
+        Future<TransactionOutcome> run(int maxReadBytes, StoredLimit stored, long storedBytes) {
+            int readBytes = maxReadBytes > SMALL_BYTES ? maxReadBytes : 0;
+            long bytes = transaction.putBytes() + readBytes + storedBytes;
+            Work work = new Work(Work.Kind.ORDINARY, transaction.weight(), bytes, transaction.putBytes());
+            Future<TransactionOutcome> outcome = bytes <= SMALL_BYTES
+                    ? send(transaction.withLimits(maxReadBytes, stored, transaction.timeoutMillis()))
+                    : transfer(
+                            caller,
+                            work,
+                            readBytes,
+                            deadline,
+                            turn -> backend.transactions()
+                                    .run(transaction.withLimits(maxReadBytes, stored, turn.millisLeft())));
+            return outcome.compose(result -> {
+                if (result instanceof TransactionOutcome.TooLarge large && !stored.measuresTotal()) {
+                    long likelyBytes = Math.min(stored.totalBytes(), transaction.weight() * large.bytes());
+                    return run(maxReadBytes, stored.forLargeValues(), likelyBytes);
+                }
+                boolean readsMore = maxReadBytes < transaction.maxReadBytes()
+                        && result instanceof TransactionOutcome.Decided decided
+                        && decided.decision().kind() == Decision.Kind.RESULT_TOO_LARGE;
+                return readsMore
+                        ? run(transaction.maxReadBytes(), stored, storedBytes)
+                        : Future.succeededFuture(result);
+            });
+        }
+
+        /** Conflicts are not overload either. */
+        private Future<TransactionOutcome> send(TransactionRequest small) {
+            long start = scheduler.nowMillis();
+            return backend.transactions().run(small).onSuccess(result -> {
+                if (result instanceof TransactionOutcome.Decided decided && decided.attempts() == 1) {
+                    long millis = loadMillis(start, small.isReadOnly() ? 0 : WRITES_PER_TRANSACTION);
+                    caller.turn().recordLatency(SEVERAL_LEADERS, millis, small.weight());
+                }
+            });
+        }
+    }
+
+    /** @param call receives the remaining time in milliseconds */
+    Future<Page> page(Caller caller, ListParameters page, long timeoutMillis, LongFunction<Future<Page>> call) {
+        int bytes = page.values() ? WorkerStorageClient.MAX_PAGE_BYTES : page.limit() * BYTES_PER_LISTED_KEY;
+        // A page needs its memory only for a moment, and is often smaller.
+        Work work = new Work(Work.Kind.PAGE, OPERATIONS_PER_PAGE, bytes / 2, 0);
+        return transfer(caller, work, bytes, scheduler.nowMillis() + timeoutMillis, turn -> {
+            long start = scheduler.nowMillis();
+            return call.apply(turn.millisLeft())
+                    .onSuccess(listed -> turn.recordLatency(SEVERAL_LEADERS, loadMillis(start, 0), work.operations()));
+        });
+    }
+
+    private <T> Future<T> transfer(
+            Caller caller, Work work, int responseBytes, long deadline, Function<Turn, Future<T>> call) {
+        if (responseBytes > 0 && !memory.newTicket().hasRoomForResponse(responseBytes)) {
+            return Future.failedFuture(memory.overloaded());
+        }
+        // A turn in the bulk queue is kept. It limits how much of that work can crowd into this queue.
+        if (caller.turn().isIn(queues.requests)) {
+            caller.turn().leave();
+        }
+        long timeoutMillis = Math.max(1, deadline - scheduler.nowMillis());
+        return queues.transfers.run(
+                caller,
+                work,
+                timeoutMillis,
+                turn -> responseBytes == 0 ? call.apply(turn) : reserveAndFetch(responseBytes, turn, call));
+    }
+
+    /** Reserves memory before the fetch. If none is free, waits for clients to read earlier responses. */
+    private <T> Future<T> reserveAndFetch(int bytes, Turn turn, Function<Turn, Future<T>> fetch) {
+        RequestMemory.Ticket ticket = memory.newTicket();
+        if (!ticket.hasRoomForResponse(bytes) && turn.millisLeft() > RETRY_MILLIS) {
+            return scheduler.delay(RETRY_MILLIS).compose(elapsed -> reserveAndFetch(bytes, turn, fetch));
+        }
+        ticket.reserveResponse(bytes);
+        return Future.succeededFuture(turn).compose(fetch).andThen(done -> ticket.release());
+    }
+}
