@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayLoop;
@@ -62,7 +63,7 @@ final class LaneVerticle extends VerticleBase {
         lane = new Lane(environment, replicaClient);
         handler = new LaneRpcHandler(
                 lane,
-                new LaneKeyListing(lane, scheduler),
+                new LaneKeyListing(lane::replicas, scheduler),
                 environment.events().watchFeed(),
                 new BackupRequestHandler(scheduler, lane::replicas, BackupRequestHandler.DEFAULT_OUTDATED_BYTES));
         environment.events().watchFeed().attach(lane::replicas);

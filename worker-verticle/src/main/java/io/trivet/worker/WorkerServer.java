@@ -14,6 +14,7 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresLogin;
+import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.StoreContext;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.WorkerDatabase;
@@ -48,7 +49,6 @@ final class WorkerServer implements LineageSource {
     private static final int UNNUMBERED = WorkerSet.CONTROLLER_BIT - 1;
 
     private static final long OPEN_RETRY_MILLIS = 1_000;
-    private static final long SAVE_INTERVAL_MILLIS = 2_000;
     private static final long MEASURE_INTERVAL_MILLIS = 10_000;
 
     private final Vertx vertx;
@@ -185,7 +185,9 @@ final class WorkerServer implements LineageSource {
     private void saveLastSeenPeriodically(WorkerState state) {
         if (!stopped) {
             saveLastSeen(state);
-            scheduler.schedule(SAVE_INTERVAL_MILLIS, () -> saveLastSeenPeriodically(state));
+            long pauseMillis =
+                    PostgresStore.backgroundPauseMillis(state.storeReport().commitMicros());
+            scheduler.schedule(pauseMillis, () -> saveLastSeenPeriodically(state));
         }
     }
 

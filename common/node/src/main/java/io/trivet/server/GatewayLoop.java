@@ -1,10 +1,12 @@
 package io.trivet.server;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.transaction.TransactionDriver;
 import io.trivet.core.transaction.TransactionOutcome;
@@ -51,6 +53,7 @@ public final class GatewayLoop {
 
     private final Node node;
     private final Gateway gateway;
+    private final LeaderSearch search;
     private final WatchHub watchHub;
     private final Backend backend;
     private final HttpApi api;
@@ -78,11 +81,11 @@ public final class GatewayLoop {
         WatchSettings watch = node.settings.watch();
         this.node = node;
         this.gateway = createGateway(node, scheduler, endpoint);
-        this.watchHub = new WatchHub(
-                new RpcLeaderClient(endpoint, node.cluster, node.membership.directory()),
-                scheduler,
-                new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
-        this.backend = createBackend(scheduler, endpoint);
+        this.search = new LeaderSearch(gateway);
+        RpcLeaderClient leaders = new RpcLeaderClient(endpoint, node.cluster, node.membership.directory(), search);
+        this.watchHub =
+                new WatchHub(leaders, scheduler, new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
+        this.backend = createBackend(scheduler, endpoint, leaders);
         this.api = new HttpApi(
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx),
@@ -106,22 +109,17 @@ public final class GatewayLoop {
                         endpoint, scheduler, node.membership.directory(), node.cluster, MAP_TIMEOUT_MILLIS));
     }
 
-    private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint) {
+    private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders) {
         AddressLookup directory = node.membership.directory();
-        RpcLeaderClient leaders = new RpcLeaderClient(endpoint, node.cluster, directory);
         return new Backend(
                 new Backend.GatewayCalls(this::submit, this::run),
-                new ClusterKeyListing(endpoint, scheduler, node.cluster, directory, leaderSearch()),
+                new ClusterKeyListing(leaders, scheduler, search),
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
                 new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
                 new Backend.LeaderCalls(leaders, leaders),
                 node.telemetry,
                 scheduler::wallClockMillis);
-    }
-
-    ListingLeaderSearch leaderSearch() {
-        return new ListingLeaderSearch(gateway::submit);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.trivet.server;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
 import io.trivet.doctor.Doctor;
@@ -233,7 +234,9 @@ public final class GatewayServer {
     }
 
     private void startWarmUp() {
-        ListingLeaderSearch search = mainLoop.leaderSearch();
+        // The clients' gateway would take the slow first reads for overload, and delay its first failover.
+        Gateway gateway = GatewayLoop.createGateway(shared, membership.scheduler(), endpoint());
+        LeaderSearch search = new LeaderSearch(gateway);
         ReadinessWarmUp warmUp = new ReadinessWarmUp(
                 membership.scheduler(),
                 () -> membership.notReadyReason().isEmpty(),
@@ -241,8 +244,10 @@ public final class GatewayServer {
                         .map(partition -> shared.cluster().leader(partition).isPresent() ? 1 : 0)
                         .average()
                         .orElse(0),
-                (reads, millis) -> search.find(
-                        newestMap(), partitions().limit(reads).boxed().toList(), millis));
+                reads -> {
+                    gateway.updateMap(newestMap());
+                    return search.find(partitions().limit(reads).boxed().toList());
+                });
         health.addReadinessCheck("cluster", membership::notReadyReason);
         health.addReadinessCheck(
                 ReadinessMonitor.WARM_UP_CHECK,

@@ -33,12 +33,11 @@ final class ReadinessWarmUp {
     private final DoubleSupplier fractionWithLeader;
     private final Reader reader;
     private volatile boolean finished;
-    private long deadline;
     private int reads = FIRST_READS;
 
     /** Reads one key from each of the given number of partitions. */
     interface Reader {
-        Future<?> read(int partitions, long timeoutMillis);
+        Future<?> read(int partitions);
     }
 
     ReadinessWarmUp(Scheduler scheduler, BooleanSupplier inCluster, DoubleSupplier fractionWithLeader, Reader reader) {
@@ -53,22 +52,21 @@ final class ReadinessWarmUp {
             scheduler.schedule(POLL_INTERVAL_MILLIS, this::start);
         } else {
             boolean clusterIsRunning = fractionWithLeader.getAsDouble() > 0.5;
-            deadline = scheduler.nowMillis() + (clusterIsRunning ? JOINING_TIME_LIMIT_MILLIS : TIME_LIMIT_MILLIS);
+            scheduler.schedule(clusterIsRunning ? JOINING_TIME_LIMIT_MILLIS : TIME_LIMIT_MILLIS, () -> finished = true);
             nextRound();
         }
     }
 
     private void nextRound() {
         long startedAt = scheduler.nowMillis();
-        finished |= startedAt >= deadline;
         if (finished) {
             return;
         }
         if (fractionWithLeader.getAsDouble() < 1) {
             scheduler.schedule(POLL_INTERVAL_MILLIS, this::nextRound);
         } else {
-            reader.read(reads, deadline - startedAt).onComplete(read -> {
-                finished = reads == MAX_READS && scheduler.nowMillis() - startedAt <= FAST_ROUND_MILLIS;
+            reader.read(reads).onComplete(read -> {
+                finished |= reads == MAX_READS && scheduler.nowMillis() - startedAt <= FAST_ROUND_MILLIS;
                 reads = Math.min(MAX_READS, 2 * reads);
                 nextRound();
             });

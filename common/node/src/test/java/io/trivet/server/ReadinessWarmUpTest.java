@@ -14,9 +14,9 @@ class ReadinessWarmUpTest {
     private double fractionWithLeader;
     private long roundMillis = 100;
     private final ReadinessWarmUp warmUp =
-            new ReadinessWarmUp(scheduler, () -> true, () -> fractionWithLeader, (partitions, timeout) -> {
+            new ReadinessWarmUp(scheduler, () -> true, () -> fractionWithLeader, partitions -> {
                 rounds.add(partitions);
-                return scheduler.delay(Math.min(timeout, roundMillis));
+                return scheduler.delay(roundMillis);
             });
 
     @Test
