@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("74a16d562adc7703", digest("--seeds", "100"));
+        assertEquals("d2e58786f89cc69f", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("1c593c657a3a8665", digest("--seeds", "30", "--watch"));
+        assertEquals("3739afb8654aca87", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("370a936e2fa8e47d", digest("--seeds", "15", "--transactions"));
+        assertEquals("6933355cc1daa256", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -44,6 +44,7 @@ final class SimulationIT {
     static List<Arguments> requiredEvents() {
         return List.of(
                 event("elections", counters -> counters.elections),
+                event("lists", counters -> counters.lists),
                 event("ballot renewals", counters -> counters.ballotRenewals),
                 event("restamped rows", counters -> counters.restamps),
                 event("orphans overwritten", counters -> counters.orphansOverwritten),

@@ -159,8 +159,8 @@ public final class Invariants {
     }
 
     /**
-     * After an aborted replica change, a row may have a quorum in a later config but not in its own. Every later quorum
-     * still finds the row, so it counts as chosen.
+     * After an aborted or redirected replica change, a row may have no quorum in its own config. It counts as chosen if
+     * a majority of a later config's voters has it, because every later quorum and every sync finds it (R17).
      */
     private boolean isHeldByLaterQuorum(int partition, SentRow sent, Ballot promised) {
         int epoch = sent.row.stamp().ballot().epoch();
@@ -169,7 +169,8 @@ public final class Invariants {
                 .subMap(epoch, true, promised.epoch(), true)
                 .values()
                 .stream()
-                .anyMatch(config -> Quorum.of(config).isReachedBy(sent.stored));
+                .map(config -> config.epoch() == epoch ? Quorum.of(config) : new Quorum.Majority(config.voters()))
+                .anyMatch(quorum -> quorum.isReachedBy(sent.stored));
     }
 
     private void recordChosen(Register register, Row row) {

@@ -7,6 +7,7 @@ public final class RunCounters {
     public long unknown;
     public long failed;
     public long declined;
+    public long lists;
     public long elections;
     public long ballotRenewals;
     public long chosen;
@@ -42,6 +43,7 @@ public final class RunCounters {
         unknown += other.unknown;
         failed += other.failed;
         declined += other.declined;
+        lists += other.lists;
         elections += other.elections;
         ballotRenewals += other.ballotRenewals;
         chosen += other.chosen;
@@ -75,7 +77,8 @@ public final class RunCounters {
     @Override
     public String toString() {
         return "operations " + operations + " (unknown " + unknown + ", failed " + failed + ", declined " + declined
-                + "), chosen " + chosen + ", elections " + elections + ", ballot renewals " + ballotRenewals
+                + "), lists " + lists + ", chosen " + chosen + ", elections " + elections + ", ballot renewals "
+                + ballotRenewals
                 + ", restamps "
                 + restamps + ", orphans overwritten " + orphansOverwritten + ", purges " + purges + ", verified "
                 + verified

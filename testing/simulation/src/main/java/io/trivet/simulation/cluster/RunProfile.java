@@ -23,8 +23,15 @@ public record RunProfile(
         /** Paused processes are replaced, and databases are restored from backups. */
         STALE_WORKERS,
         /** Faults start before the bootstrap, and two controllers compete for the cluster map. */
-        CONTROLLER_FAULTS
+        CONTROLLER_FAULTS,
+        /** Nothing is broken, but messages and commits take {@link #SLOWDOWN} times as long. */
+        SLOW
     }
+
+    private static final int SLOWDOWN = 20;
+
+    /** The most that the HTTP API allows. */
+    private static final int LONGEST_TIMEOUT_MILLIS = 30_000;
 
     record Shape(int workers, int replicas, int partitions, int keys, int lanes, int gateways, int controllers) {}
 
@@ -37,7 +44,7 @@ public record RunProfile(
     record Load(int operations, int clients, int thinkMillis, boolean expiry, int clientIdQuarters) {}
 
     static RunProfile of(SeededRandom random, int operations) {
-        Kind kind = Kind.values()[random.below(Kind.values().length)];
+        Kind kind = Kind.values()[random.below(Kind.SLOW.ordinal())];
         Shape shape = new Shape(
                 random.between(4, 6),
                 3,
@@ -132,6 +139,28 @@ public record RunProfile(
                 kind, shape, perfect, new Faults(0, 0, 0, false), load, new ConsensusSettings(times, limits));
     }
 
+    /** Uses the real time limits, because the question is whether they follow the cluster's speed. */
+    RunProfile slowed() {
+        Shape oneController =
+                new Shape(shape.workers, shape.replicas, shape.partitions, shape.keys, shape.lanes, shape.gateways, 1);
+        Load fewer = new Load(load.operations / 4, load.clients, load.thinkMillis, false, load.clientIdQuarters);
+        RunProfile calm = withoutFaults();
+        return new RunProfile(Kind.SLOW, oneController, calm.network, calm.faults, fewer, ConsensusSettings.DEFAULT);
+    }
+
+    boolean isSlow() {
+        return kind == Kind.SLOW;
+    }
+
+    int slowdown() {
+        return isSlow() ? SLOWDOWN : 1;
+    }
+
+    /** Returns the timeout of a request that would otherwise have this one. */
+    int timeoutMillis(int usualMillis) {
+        return isSlow() ? LONGEST_TIMEOUT_MILLIS : usualMillis;
+    }
+
     boolean hasFaults() {
         return faults.faultIntervalMillis() > 0;
     }
@@ -157,6 +186,9 @@ public record RunProfile(
     }
 
     GatewaySettings gateway() {
+        if (isSlow()) {
+            return GatewaySettings.DEFAULTS.withDefaultTimeout(LONGEST_TIMEOUT_MILLIS);
+        }
         return new GatewaySettings(
                 700,
                 1_000,

@@ -12,9 +12,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs random operations one at a time, and sometimes retries them at a random gateway with the same id. */
+/** Runs random operations and lists one at a time. It sometimes retries an operation at a random gateway. */
 final class SimClient {
     private static final int TIMEOUT_MILLIS = 900;
+    private static final int OPERATIONS_PER_LIST = 16;
 
     private final SimCluster cluster;
     private final SeededRandom random;
@@ -34,6 +35,10 @@ final class SimClient {
     private void nextOperation() {
         if (remaining-- <= 0) {
             cluster.clientDone();
+            return;
+        }
+        if (random.oneIn(OPERATIONS_PER_LIST)) {
+            new SimList(cluster, cluster.pickGateway(random)).run(random).onSuccess(listed -> think());
             return;
         }
         RandomOperations.Choice choice = RandomOperations.choose(random, cluster, etags);
@@ -72,7 +77,7 @@ final class SimClient {
                 .onSuccess(result -> onResult(operation, submission, result));
         cluster.time()
                 .schedule(
-                        TIMEOUT_MILLIS,
+                        cluster.profile().timeoutMillis(TIMEOUT_MILLIS),
                         () -> onTimeout(operation, submission, clientChoosesId ? Optional.of(used) : Optional.empty()));
     }
 
@@ -123,6 +128,10 @@ final class SimClient {
     private void end(PendingOperation operation, CallResult result) {
         operation.ended = true;
         cluster.finishOperation(operation.number, result);
+        think();
+    }
+
+    private void think() {
         int think = cluster.profile().load().thinkMillis();
         cluster.time().schedule(random.below(2 * think), this::nextOperation);
     }

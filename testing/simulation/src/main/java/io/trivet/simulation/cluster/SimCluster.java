@@ -75,10 +75,10 @@ final class SimCluster {
         this.transactions = options.transactions() ? Optional.of(new TransactionHistory()) : Optional.empty();
         transactions.ifPresent(history ->
                 invariants.onChosenRow((key, row) -> history.applied().onChosen(key, row)));
-        this.network = new SimNetwork(time, random.fork(), profile.network());
+        this.network = new SimNetwork(time, random.fork(), profile.network(), profile.slowdown());
         this.latencyRandom = random.fork();
         this.latency =
-                new SimLatency(latencyRandom.generator(), profile.faults().stallChance());
+                new SimLatency(latencyRandom.generator(), profile.faults().stallChance(), profile.slowdown());
         for (int i = 0; i < profile.shape().workers(); i++) {
             workers.add(new SimWorker(this, i, newIdentity()));
         }

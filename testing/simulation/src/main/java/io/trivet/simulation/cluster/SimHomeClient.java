@@ -160,7 +160,8 @@ final class SimHomeClient {
             SimGateway gateway, List<Condition> conditions, TransactionRequest.Item... writes) {
         List<TransactionRequest.Item> items = new ArrayList<>(List.of(writes));
         items.add(new TransactionRequest.Item(LOCAL, new Operation.Action.Put(run.nextValue(), "", 0)));
-        return gateway.submit(new TransactionRequest(conditions, items, 0, 0, 700, Optional.empty()))
+        return gateway.submit(new TransactionRequest(
+                        conditions, items, 0, TransactionRequest.StoredLimit.NONE, 0, 700, Optional.empty()))
                 .map(outcome -> outcome instanceof TransactionOutcome.Decided decided
                                 && decided.decision().isCommitted()
                         ? Optional.of(decided)

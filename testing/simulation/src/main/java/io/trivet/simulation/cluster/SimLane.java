@@ -7,7 +7,9 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaLatency;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.StepReply;
@@ -20,8 +22,12 @@ import io.trivet.core.data.TransactionStep;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.PullPage;
+import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.WatchFeed;
@@ -45,6 +51,8 @@ final class SimLane implements StallDetectingStorage.Listener {
     private final Optional<WatchFeed> watchFeed;
     private final Optional<BackupRequestHandler> backups;
     private final Optional<LinkRequestHandler> linkRequests;
+    private final ReplicaLatency latency;
+    private final LaneKeyListing listing;
     private SimStore store;
     private Optional<LaneReplicas> replicas = Optional.empty();
     private Optional<Gateway> gateway = Optional.empty();
@@ -58,6 +66,8 @@ final class SimLane implements StallDetectingStorage.Listener {
         this.watchFeed.ifPresent(watched -> watched.attach(() -> replicas));
         this.backups = cluster.backupWorkload().map(load -> load.newRequestHandler(process.time(), () -> replicas));
         this.linkRequests = cluster.world().site().map(site -> new LinkRequestHandler(() -> replicas, site.settings()));
+        this.latency = new ReplicaLatency(process.time(), () -> RoundTrips.NONE);
+        this.listing = new LaneKeyListing(() -> replicas, process.time());
         this.store = newStore();
     }
 
@@ -84,12 +94,11 @@ final class SimLane implements StallDetectingStorage.Listener {
     }
 
     void open() {
-        StallDetectingStorage watched =
-                new StallDetectingStorage(store, process.time(), () -> STALL_LIMIT_MILLIS, this);
+        StallDetectingStorage watched = new StallDetectingStorage(store, process.time(), this::stallMillis, this);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 process.node().number(),
                 process.session(),
-                this::send,
+                new Client(),
                 process.time(),
                 cluster.random()::nextLong,
                 cluster.profile().settings(),
@@ -121,11 +130,29 @@ final class SimLane implements StallDetectingStorage.Listener {
         return index == EventBusAddresses.laneOf(partition, process.lanes().size());
     }
 
-    private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-        if (worker == process.node().number()) {
-            return process.handle(request);
+    private long stallMillis() {
+        return Math.max(STALL_LIMIT_MILLIS, cluster.profile().isSlow() ? latency.expectedCommitMillis() : 0);
+    }
+
+    private final class Client implements ReplicaClient {
+        @Override
+        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+            if (worker == process.node().number()) {
+                return process.handle(request);
+            }
+            return latency.measure(worker, request, cluster.callReplica(process, worker, request));
         }
-        return cluster.callReplica(process, worker, request);
+
+        /** The other runs keep their short limits, because more failovers find more bugs. */
+        @Override
+        public long adaptiveTimeoutMillis() {
+            return cluster.profile().isSlow() ? latency.expectedMillis() : 0;
+        }
+
+        @Override
+        public long responsesFrom(int worker) {
+            return latency.responsesFrom(worker);
+        }
     }
 
     @Override
@@ -168,6 +195,10 @@ final class SimLane implements StallDetectingStorage.Listener {
             replicas.ifPresent(open -> open.tryToLead(request.partition()));
         }
         return backups.orElseThrow().handle(request);
+    }
+
+    Future<LanePage> list(LaneQuery query) {
+        return listing.list(query);
     }
 
     Future<PullPage> handle(LinkRequest request) {

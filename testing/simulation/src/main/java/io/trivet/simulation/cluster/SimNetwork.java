@@ -16,9 +16,11 @@ final class SimNetwork {
     private final RunProfile.Network profile;
     private final Set<Long> cutLinks = new HashSet<>();
     private final List<Runnable> heldUntilHealed = new ArrayList<>();
+    private final int slowdown;
     private boolean healed;
 
-    SimNetwork(VirtualTime time, SeededRandom random, RunProfile.Network profile) {
+    SimNetwork(VirtualTime time, SeededRandom random, RunProfile.Network profile, int slowdown) {
+        this.slowdown = slowdown;
         this.time = time;
         this.random = random;
         this.profile = profile;
@@ -61,7 +63,7 @@ final class SimNetwork {
                     ? MAX_DELAY_MILLIS + 1
                     : 30 + random.below(random.oneIn(3) ? MAX_DELAY_MILLIS - 30 : 400);
         }
-        return 1 + random.below(profile.maxLatencyMillis());
+        return (healed ? 1L : slowdown) * (1 + random.below(profile.maxLatencyMillis()));
     }
 
     void cut(int from, int to) {

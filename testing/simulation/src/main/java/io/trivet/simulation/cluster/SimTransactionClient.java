@@ -10,6 +10,7 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.StoredLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,13 +64,16 @@ final class SimTransactionClient {
                 : someKeys(1).stream().limit(2).map(this::randomCondition).toList();
         // A small limit leaves some values out of the first attempt, and declines some transactions.
         int maxReadBytes = random.oneIn(8) ? random.between(4, 14) : 1_000;
+        StoredLimit small = new StoredLimit(random.between(2, 6), random.between(8, 20), false);
+        StoredLimit stored = random.oneIn(8) ? random.pick(List.of(small, small.forLargeValues())) : StoredLimit.NONE;
         cluster.counters().transactions++;
         TransactionRequest request = new TransactionRequest(
                 conditions,
                 operations,
                 maxReadBytes,
+                stored,
                 history.nextNumber(),
-                random.pick(List.of(100, 700, 700)),
+                cluster.profile().timeoutMillis(random.pick(List.of(100, 700, 700))),
                 Optional.empty());
         Optional<OperationId> id = random.below(4) < cluster.profile().load().clientIdQuarters() + 1
                 ? Optional.of(OperationId.of(
@@ -117,6 +121,7 @@ final class SimTransactionClient {
                 plain.conditions(),
                 plain.operations(),
                 plain.maxReadBytes(),
+                plain.stored(),
                 plain.fingerprint(),
                 plain.timeoutMillis(),
                 id);
@@ -127,12 +132,17 @@ final class SimTransactionClient {
                 .onSuccess(result -> {
                     cluster.trace()
                             .add(() -> "transaction " + plain.fingerprint() + " at " + gateway + " ends: " + result);
+                    if (result instanceof TransactionOutcome.Undecided) {
+                        countIfSlow();
+                    }
                     if (number == awaited) {
                         onResult(sent, id, submission, result);
                     }
                 });
-        cluster.time().schedule(id.isPresent() && submission < MAX_SUBMISSIONS ? patienceMillis : 900, () -> {
+        int waitMillis = id.isPresent() && submission < MAX_SUBMISSIONS ? patienceMillis : 900;
+        cluster.time().schedule(cluster.profile().timeoutMillis(waitMillis), () -> {
             if (number == awaited) {
+                countIfSlow();
                 retryOrEnd(sent, id, submission);
             }
         });
@@ -141,8 +151,15 @@ final class SimTransactionClient {
         }
     }
 
+    /** In all other runs, this client causes failures itself. */
+    private void countIfSlow() {
+        if (cluster.profile().isSlow()) {
+            cluster.counters().failed++;
+        }
+    }
+
     private void disturb(SimGateway gateway) {
-        if (cluster.isHealed()) {
+        if (cluster.isHealed() || cluster.profile().isSlow()) {
             return;
         }
         if (random.oneIn(4)) {
@@ -154,15 +171,12 @@ final class SimTransactionClient {
 
     private void onResult(
             TransactionHistory.Sent sent, Optional<OperationId> id, int submission, TransactionOutcome result) {
-        if (result instanceof TransactionOutcome.Decided decided
+        // The limits on sizes hold only for this submission.
+        if (result instanceof TransactionOutcome.TooLarge large) {
+            onResult(sent, id, submission, refusal(large.id()));
+        } else if (result instanceof TransactionOutcome.Decided decided
                 && decided.decision().kind() == Decision.Kind.RESULT_TOO_LARGE) {
-            // This decision holds only for this submission.
-            onResult(
-                    sent,
-                    id,
-                    submission,
-                    new TransactionOutcome.Undecided(
-                            new GatewayResult.NotApplied(decided.id(), GatewayResult.Reason.OVERLOADED)));
+            onResult(sent, id, submission, refusal(decided.id()));
         } else if (result instanceof TransactionOutcome.Decided decided) {
             sent.onDecided(decided, cluster.nowMicros());
             decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
@@ -181,6 +195,10 @@ final class SimTransactionClient {
         } else {
             retryOrEnd(sent, id.or(() -> Optional.of(undecided.result().id())), submission);
         }
+    }
+
+    private static TransactionOutcome refusal(OperationId id) {
+        return new TransactionOutcome.Undecided(new GatewayResult.NotApplied(id, GatewayResult.Reason.OVERLOADED));
     }
 
     private void retryOrEnd(TransactionHistory.Sent sent, Optional<OperationId> id, int submission) {

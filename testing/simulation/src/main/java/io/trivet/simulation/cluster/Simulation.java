@@ -15,6 +15,7 @@ public final class Simulation {
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;
     private static final int SETTLE_MILLIS = 700;
     private static final int MAX_RUN_MILLIS = 120_000;
+    private static final int SEEDS_PER_SLOW_RUN = 16;
 
     private final long seed;
     private final SeededRandom random;
@@ -30,6 +31,8 @@ public final class Simulation {
         RunProfile drawn = RunProfile.of(random, options.operations());
         if (options.upgrades() && random.oneIn(3)) {
             drawn = drawn.withoutFaults();
+        } else if (!options.upgrades() && Math.floorMod(seed, SEEDS_PER_SLOW_RUN) == SEEDS_PER_SLOW_RUN - 1) {
+            drawn = drawn.slowed();
         }
         this.profile = options.watched() && drawn.canCheckExpiry() ? drawn.withRareSweeps() : drawn;
         SeededRandom world = random.fork();
@@ -107,7 +110,7 @@ public final class Simulation {
                 new SimClient(cluster, random.fork(), operations).start();
             }
         }
-        runUntil(MAX_RUN_MILLIS, cluster::areClientsDone);
+        runUntil((long) profile.slowdown() * MAX_RUN_MILLIS, cluster::areClientsDone);
     }
 
     private Optional<String> checkResult() {

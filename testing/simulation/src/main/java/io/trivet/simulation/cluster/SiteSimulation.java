@@ -51,7 +51,8 @@ final class SiteSimulation {
         this.network = new SimNetwork(
                 world.time(),
                 random.fork(),
-                new RunProfile.Network(random.below(2) * 0.04, random.below(3) * 0.03, 0.03, random.between(2, 40)));
+                new RunProfile.Network(random.below(2) * 0.04, random.below(3) * 0.03, 0.03, random.between(2, 40)),
+                1);
         this.operator = new SimSiteOperator(this, random.fork());
         this.sessionKeys = IntStream.range(0, random.between(2, 4))
                 .mapToObj(number -> Bytes.utf8("k" + number))

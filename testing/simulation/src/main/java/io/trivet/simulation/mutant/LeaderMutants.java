@@ -92,6 +92,14 @@ final class LeaderMutants {
                             .andIn("ScanThrottle")
                             .replace("hasEnded.getAsBoolean()", "false")),
             Mutant.of(
+                    "R17: a verification without a joint quorum trusts the rows of its epoch",
+                    5_000,
+                    in("NewLeaderVerification").replace("epoch = proposer.config().epoch()", "epoch = -1")),
+            Mutant.of(
+                    "R17: a verification without a joint quorum ignores the joining replicas",
+                    Scenario.ROW_ON_NEXT_VOTERS,
+                    in("NewLeaderVerification").replace("answered.minus(filled)", "WorkerSet.empty()")),
+            Mutant.of(
                     "F13: a purge does not raise the watermark",
                     in("TombstonePurge")
                             .insertAfter(

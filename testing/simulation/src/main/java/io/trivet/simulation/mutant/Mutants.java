@@ -12,7 +12,12 @@ public final class Mutants {
     private Mutants() {}
 
     public static List<Mutant> protocol() {
-        return Stream.of(ReplicaMutants.ALL, LeaderMutants.ALL, SettledRowMutants.ALL, ExactlyOnceMutants.ALL)
+        return Stream.of(
+                        ReplicaMutants.ALL,
+                        LeaderMutants.ALL,
+                        SettledRowMutants.ALL,
+                        ExactlyOnceMutants.ALL,
+                        ListMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -33,8 +33,11 @@ public enum Scenario {
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
     UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
     MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
+    ROW_ON_NEXT_VOTERS(VerificationScenarios::rowOnNextVoters),
     FORGOTTEN_PROMISE(Scenario::forgottenPromise),
     PURGED_FUTURE_ID(Scenario::purgedFutureId),
+    LATE_OWN_ROW(ListScenarios::lateOwnRow),
+    EARLY_OWN_ROW(ListScenarios::earlyOwnRow),
     DELAYED_ACQUISITION(LockScenarios::delayedAcquisition),
     PULL_FROM_REPLACED_LEADER(SiteScenarios::replacedLeader),
     SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),
@@ -142,7 +145,7 @@ public enum Scenario {
 
     /**
      * A copies two partitions to D. D does not answer for the second, so the first waits after one page. Meanwhile C
-     * becomes leader and overwrites a row of the next page on C and A only, so the write is not chosen. A then renews
+     * becomes leader and overwrites a row of the next page on A only, so the write is not chosen. A then renews
      * its ballot. It must not continue the old sync, which would copy C's unchosen row to D.
      */
     private static Optional<String> pausedSync() {
@@ -162,6 +165,7 @@ public enum Scenario {
         cluster.drop(stuck.or(
                 message -> message.from() == C && message.to() != A && message.isRequest(ReplicaRequest.Accept.class)));
         cluster.lead(C);
+        cluster.dropOwn(request -> request instanceof ReplicaRequest.Accept);
         cluster.worker(C).put("second", "new");
         cluster.run(10);
         cluster.change(cluster.config().withNextEpoch(), A, A);

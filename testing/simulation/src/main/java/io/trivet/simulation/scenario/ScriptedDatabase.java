@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 final class ScriptedDatabase {
     private final InMemoryRows rows;
     private int fence;
+    private Runnable beforeList = () -> {};
+    private Runnable afterList = () -> {};
 
     ScriptedDatabase(InMemoryRows rows) {
         this.rows = rows;
@@ -26,6 +28,12 @@ final class ScriptedDatabase {
     ReplicaStorage connect(
             boolean checksFenceOnConfirm, BiConsumer<ReplicaStorage.Write, ReplicaStorage.CommitResult> onCommit) {
         return new Connection(++fence, checksFenceOnConfirm, onCommit);
+    }
+
+    /** Lets a script act while the query of a list is on its way, and while its result is. */
+    void aroundLists(Runnable before, Runnable after) {
+        beforeList = before;
+        afterList = after;
     }
 
     void force(Row.Entry entry) {
@@ -95,7 +103,9 @@ final class ScriptedDatabase {
 
         @Override
         public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
-            return fenced(() -> rows.list(partitions, prefix, after, limit, valueBytes));
+            beforeList.run();
+            return fenced(() -> rows.list(partitions, prefix, after, limit, valueBytes))
+                    .andThen(listed -> afterList.run());
         }
 
         @Override

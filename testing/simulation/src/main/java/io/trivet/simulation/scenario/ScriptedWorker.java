@@ -16,12 +16,15 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.simulation.world.SimStoreOptions;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 
 /** Models one worker of a {@link ScriptedCluster}: its database and the process that receives its messages. */
@@ -107,6 +110,16 @@ final class ScriptedWorker {
 
     Future<OperationResponse> deleteWithIdAt(long idMillis, String key) {
         return execute(0, key, new Operation.Action.Delete(), idMillis);
+    }
+
+    /** Lists the values of partition 0. See {@link ScriptedDatabase#aroundLists}. */
+    Future<List<String>> list(Runnable beforeQuery, Runnable afterQuery) {
+        rows.aroundLists(beforeQuery, afterQuery);
+        return new LaneKeyListing(() -> Optional.of(replica), new SimScheduler(cluster.time(), 0, SimWallClock.exact()))
+                .list(new LaneQuery(List.of(0), Bytes.EMPTY, Bytes.EMPTY, 10, true))
+                .map(page -> page.items().stream()
+                        .map(item -> item.value().orElseThrow().text())
+                        .toList());
     }
 
     Future<OperationResponse> get(String key) {

@@ -9,11 +9,17 @@ public final class SimLatency {
 
     private final RandomGenerator random;
     private final int stalls;
+    private final int slowdown;
 
     /**
      * @param stallChance the probability that a single step stalls
      */
     public SimLatency(RandomGenerator random, double stallChance) {
+        this(random, stallChance, 1);
+    }
+
+    public SimLatency(RandomGenerator random, double stallChance, int slowdown) {
+        this.slowdown = slowdown;
         this.random = random;
         this.stalls = (int) (stallChance * DRAWS);
     }
@@ -21,7 +27,7 @@ public final class SimLatency {
     /** Returns the delay of one statement or one response, in milliseconds. */
     long next() {
         int draw = random.nextInt(DRAWS);
-        return draw < stalls ? stall() : draw & 1;
+        return draw < stalls ? stall() : (long) slowdown * (draw & 1);
     }
 
     /** Returns between 10 ms and about three minutes. Each order of magnitude is equally likely. */

@@ -1,0 +1,123 @@
+package io.trivet.simulation.cluster;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.listing.ClusterKeyListing;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.routing.LeaderSearch;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.simulation.history.CallResult;
+import io.trivet.transport.message.EventBusAddresses;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Lists one page through a gateway. The history gets a read for each key that the page shows or leaves out. */
+final class SimList implements ListingTransport {
+    private static final int TIMEOUT_MILLIS = 700;
+
+    /** The real default, for runs in which no list may fail. A list repeats a lost request only after 1.5 seconds. */
+    private static final int REAL_TIMEOUT_MILLIS = 5_000;
+
+    private final SimCluster cluster;
+    private final SimGateway gateway;
+    private final SimScheduler time;
+    private final Map<Bytes, Integer> reads = new TreeMap<>();
+
+    SimList(SimCluster cluster, SimGateway gateway) {
+        this.cluster = cluster;
+        this.gateway = gateway;
+        this.time = gateway.time();
+    }
+
+    /** Always succeeds, also if the list fails or its gateway restarts. */
+    Future<Void> run(SeededRandom random) {
+        int keys = cluster.profile().shape().keys();
+        int first = random.oneIn(3) ? random.below(keys) : 0;
+        for (int number = first; number < keys; number++) {
+            Bytes key = cluster.key(number);
+            Operation.Action read = new Operation.Action.Get();
+            reads.put(
+                    key, cluster.history().begin(key, OperationId.NONE, read, Precondition.NONE, cluster.nowMicros()));
+        }
+        Bytes after = first == 0 ? Bytes.EMPTY : cluster.key(first - 1);
+        RunProfile profile = cluster.profile();
+        int timeoutMillis = profile.timeoutMillis(profile.hasFaults() ? TIMEOUT_MILLIS : REAL_TIMEOUT_MILLIS);
+        Query query = new Query(Bytes.EMPTY, after, random.between(1, 2 * keys), true, 1 << 20, timeoutMillis);
+        cluster.trace().add(() -> "list at " + gateway + ": " + query);
+
+        Promise<Page> page = Promise.promise();
+        time.deliver(() -> new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()))
+                .page(query)
+                .onSuccess(page::tryComplete)
+                .onFailure(page::tryFail));
+        cluster.time().schedule(timeoutMillis + 1, () -> page.tryFail("the gateway does not answer"));
+        return page.future().transform(result -> {
+            cluster.trace().add(() -> "list at " + gateway + " ends: " + result);
+            if (result.succeeded()) {
+                record(result.result());
+            } else {
+                cluster.counters().failed++;
+            }
+            reads.values().forEach(number -> cluster.history().finish(number, CallResult.FAILED, cluster.nowMicros()));
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Leaves only the keys beyond an incomplete page in {@link #reads}. */
+    private void record(Page page) {
+        cluster.counters().lists++;
+        Bytes last = Bytes.EMPTY;
+        for (ListedKey item : page.items()) {
+            if (item.key().compareTo(last) <= 0 || !reads.containsKey(item.key())) {
+                cluster.invariants().report("a page has a key twice, out of order, or outside its range: " + page);
+                return;
+            }
+            last = item.key();
+            finish(last, CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()));
+        }
+        if (page.more() && page.items().isEmpty()) {
+            cluster.invariants().report("an empty page has a next page");
+        }
+        for (Bytes key : reads.keySet().toArray(Bytes[]::new)) {
+            if (!page.more() || key.compareTo(last) < 0) {
+                finish(key, CallResult.ABSENT);
+            }
+        }
+    }
+
+    private void finish(Bytes key, CallResult result) {
+        cluster.history().finish(reads.remove(key), result, cluster.nowMicros());
+    }
+
+    @Override
+    public String laneOf(int worker, int partition) {
+        return "lane"
+                + EventBusAddresses.laneOf(partition, cluster.profile().shape().lanes());
+    }
+
+    @Override
+    public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
+        Promise<LanePage> page = Promise.promise();
+        cluster.call(
+                        gateway.address(),
+                        worker,
+                        time,
+                        process -> process.lane(query.partitions().get(0))
+                                .list(query)
+                                .transform(Future::succeededFuture))
+                .compose(result -> Future.<LanePage>future(copy -> copy.handle(result)))
+                .onSuccess(page::tryComplete)
+                .onFailure(page::tryFail);
+        time.schedule(timeoutMillis, () -> page.tryFail("timed out"));
+        return page.future();
+    }
+}

@@ -1,0 +1,61 @@
+package io.trivet.simulation.scenario;
+
+import static io.trivet.simulation.scenario.ScriptedCluster.A;
+import static io.trivet.simulation.scenario.ScriptedCluster.B;
+import static io.trivet.simulation.scenario.ScriptedCluster.C;
+import static io.trivet.simulation.scenario.ScriptedCluster.D;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.data.Operation;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@link Scenario}s in which a new leader is verified during a replica change. */
+final class VerificationScenarios {
+    private VerificationScenarios() {}
+
+    /**
+     * The voters change from A, B, C to A, B, D. B reports the sync, and then writes 10 only to B and D. A takes over
+     * with C and D, and its increment does not reach D. Once the change is complete, B and D are a quorum, and a client
+     * reads 10. So A's increment must have started from 10.
+     */
+    static Optional<String> rowOnNextVoters() {
+        ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
+        cluster.lead(B);
+        cluster.worker(B).put("k", "1");
+        cluster.run(50);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), B, A, B, C, D);
+        cluster.drop(message -> message.to() != D && message.isRequest(ReplicaRequest.Accept.class));
+        cluster.worker(B).put("k", "10");
+        cluster.run(10);
+        cluster.worker(B).replica().resign("the script says so");
+
+        cluster.drop(ScriptedCluster.isolate(B)
+                .or(message -> message.to() == D && message.isRequest(ReplicaRequest.Accept.class)));
+        cluster.lead(A);
+        cluster.run(100);
+        cluster.worker(A).execute(0, "k", new Operation.Action.Increment(1));
+        cluster.run(10);
+        cluster.worker(A).replica().resign("the script says so");
+
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.change(cluster.config().completeChange(), B, A, B, C, D);
+        String first = read(cluster, B);
+        cluster.drop(ScriptedCluster.isolate(B));
+        String second = read(cluster, D);
+        return first.equals("10") && List.of("10", "11").contains(second)
+                ? Optional.empty()
+                : Optional.of("a client has read " + first + ", and then " + second);
+    }
+
+    private static String read(ScriptedCluster cluster, int leader) {
+        cluster.lead(leader);
+        Future<OperationResponse> read = cluster.worker(leader).get("k");
+        cluster.run(100);
+        return ScriptedWorker.valueOf(read).orElse("nothing");
+    }
+}
