@@ -90,12 +90,18 @@ public final class AvailabilityDemo {
         if (options.etcd()) {
             return EtcdTarget.start(new EtcdStore(loadHttp), adminHttp);
         }
-        CounterStore store = options.transfers() ? new TransferStore(loadHttp) : new TrivetStore(loadHttp);
-        Future<FaultTarget> target = TrivetTarget.connect(store, adminHttp, options)
+        Future<FaultTarget> target = TrivetTarget.connect(trivetStore(loadHttp), adminHttp, options)
                 .recover(failure -> Future.failedFuture(UserError.usage("Cannot reach a node (" + failure.getMessage()
                         + "). Start a cluster with 'deploy/local -d', or list its ports with --ports."
                         + " A secure cluster also needs --data, or --cacert and TRIVET_TOKEN.")));
         return await("Connecting to the cluster", target);
+    }
+
+    private CounterStore trivetStore(LocalHttpClient http) {
+        if (options.transfers()) {
+            return new TransferStore(http);
+        }
+        return options.lists() ? new ListStore(http) : new TrivetStore(http);
     }
 
     private int measure(FaultTarget target) {

@@ -78,6 +78,9 @@ public final class AvailabilityOptions {
             the other clients.""")
     private boolean transfers;
 
+    @Option(names = "--lists", description = "Each read is a list, which needs the leaders of all partitions.")
+    private boolean lists;
+
     @Option(names = "--clients", paramLabel = "N", description = "Clients per node (default: 2).")
     private int clients = 2;
 
@@ -97,8 +100,8 @@ public final class AvailabilityOptions {
         if (etcd && (ports.isPresent() || data.isPresent())) {
             throw UserError.usage("--etcd starts its own cluster. Remove --ports and --data.");
         }
-        if (etcd && transfers) {
-            throw UserError.usage("--etcd and --transfers cannot be combined.");
+        if (Stream.of(etcd, transfers, lists).filter(chosen -> chosen).count() > 1) {
+            throw UserError.usage("--etcd, --transfers and --lists cannot be combined.");
         }
         if (ports().isEmpty() || ports().size() > MAX_PORTS) {
             throw UserError.usage("--ports needs 1 to " + MAX_PORTS + " ports, such as 8000-8004 or 8000,8001.");
@@ -168,6 +171,10 @@ public final class AvailabilityOptions {
 
     boolean transfers() {
         return transfers;
+    }
+
+    boolean lists() {
+        return lists;
     }
 
     int clients() {

@@ -44,6 +44,9 @@ final class TextReport {
         if (options.transfers()) {
             println("Each increment is a transaction with a transfer between shared accounts. Reads do not count.");
         }
+        if (options.lists()) {
+            println("Each read is a list.");
+        }
         println("Each round: %d s before the fault, %d s with it, %d s after the repair."
                 .formatted(
                         phases.before().toSeconds(),

@@ -31,6 +31,8 @@ public final class SiteRound implements AutoCloseable {
     private final LockedCounter locks;
     private final ShortWatches watches;
     private final SiteWriter writer;
+    private final TimedCalls transactions;
+    private final TimedCalls lists;
 
     /** Starts the clients. */
     public SiteRound(SiteUnderTest site, int round, Path logs, ProgressLog progress, SplittableRandom random)
@@ -45,6 +47,8 @@ public final class SiteRound implements AutoCloseable {
         locks = new LockedCounter(site.client());
         watches = new ShortWatches(site.client());
         writer = new SiteWriter(site);
+        transactions = TimedCalls.ofTransactions(site.client());
+        lists = TimedCalls.ofLists(site.client());
     }
 
     /** Causes one fault and repairs it. */
@@ -68,6 +72,7 @@ public final class SiteRound implements AutoCloseable {
         load.stop();
         writer.stop();
         progress.log("%s; %s; %s.", writer, locks.stopAndVerify(), watches.stopAndVerify());
+        progress.log("%s: %s; %s.", site.name(), transactions.stopAndVerify(), lists.stopAndVerify());
     }
 
     /** Both sites must have stopped and caught up. */
