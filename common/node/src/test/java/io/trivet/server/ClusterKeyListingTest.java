@@ -60,13 +60,17 @@ final class ClusterKeyListingTest {
     private int frozen = -1;
 
     private Future<KeyListing.Page> list() {
+        return list(TIMEOUT_MILLIS);
+    }
+
+    private Future<KeyListing.Page> list(long timeoutMillis) {
         Scheduler scheduler = fixture.localNode.scheduler();
         Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, () -> 1, workers);
         gateway.updateMap(fixture.map);
         LeaderSearch search = new LeaderSearch(gateway);
         RpcLeaderClient leaders = new RpcLeaderClient(fixture.endpoint, fixture.cluster, fixture.directory, search);
         return new ClusterKeyListing(leaders, scheduler, search)
-                .page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, TIMEOUT_MILLIS));
+                .page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, timeoutMillis));
     }
 
     private static List<String> keys(Future<KeyListing.Page> page) {
@@ -110,6 +114,17 @@ final class ClusterKeyListingTest {
 
         assertTrue(page.succeeded());
         assertEquals(1, fixture.lanes.get(0).requests.size());
+    }
+
+    @Test
+    void aLostRequestIsRepeatedWithinAShortTimeout() {
+        fixture.leadAll();
+        fixture.lanes.get(0).ignoredRequests = 1;
+
+        Future<KeyListing.Page> page = list(1_000);
+        fixture.network.advance(1_000);
+
+        assertTrue(page.succeeded());
     }
 
     @Test

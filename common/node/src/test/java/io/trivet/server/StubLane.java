@@ -11,6 +11,7 @@ import io.trivet.transport.message.RpcResponse.KeyPage;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ final class StubLane implements RpcHandler {
     final List<RpcRequest> requests = new ArrayList<>();
     final Set<Integer> verified = new HashSet<>();
     final Map<Bytes, Row> stored = new TreeMap<>();
+    int ignoredRequests;
 
     void store(String key, long step) {
         stored.put(Bytes.utf8(key), MembershipSamples.row(step, "value"));
@@ -32,6 +34,9 @@ final class StubLane implements RpcHandler {
     @Override
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
         requests.add(request);
+        if (requests.size() <= ignoredRequests) {
+            return Promise.<RpcResponse>promise().future();
+        }
         if (request instanceof RpcRequest.ListKeys listing) {
             List<Integer> notHere = listing.query().partitions().stream()
                     .filter(partition -> !verified.contains(partition))

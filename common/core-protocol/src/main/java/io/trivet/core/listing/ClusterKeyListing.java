@@ -36,7 +36,7 @@ public final class ClusterKeyListing implements KeyListing {
     @Override
     public Future<Page> page(Query query) {
         if (search.map().isEmpty()) {
-            return Future.failedFuture(new UnavailableException("There is no cluster map yet."));
+            return Future.failedFuture(UnavailableException.noClusterMap());
         }
         long deadline = scheduler.nowMillis() + query.timeoutMillis();
         // Each lane is asked only for its likely share of the page. That falls short if the keys are spread unevenly.
@@ -95,8 +95,7 @@ public final class ClusterKeyListing implements KeyListing {
         private void fetch(int worker, List<Integer> partitions, long timeoutMillis) {
             int limit = limitForPartitions.applyAsInt(partitions.size());
             LaneQuery asked = new LaneQuery(partitions, query.prefix(), query.after(), limit, query.values());
-            search.whileLeading(
-                            worker, partitions, transport.list(worker, asked, Math.min(timeoutMillis, millisLeft())))
+            search.whileLeading(worker, partitions, send(worker, asked, timeoutMillis))
                     .onFailure(cause -> retry(partitions, Math.min(2 * timeoutMillis, query.timeoutMillis())))
                     .onSuccess(page -> {
                         merger.add(page);
@@ -110,6 +109,22 @@ public final class ClusterKeyListing implements KeyListing {
                             retry(unserved, timeoutMillis);
                         }
                     });
+        }
+
+        /** A list with a short timeout has no time for a retry, so it repeats a request that may only be slow. */
+        private Future<LanePage> send(int worker, LaneQuery asked, long timeoutMillis) {
+            Future<LanePage> first = transport.list(worker, asked, Math.min(timeoutMillis, millisLeft()));
+            if (query.timeoutMillis() >= 2 * FIRST_TIMEOUT_MILLIS) {
+                return first;
+            }
+            Promise<LanePage> page = Promise.promise();
+            Scheduler.Cancellable repeat = scheduler.schedule(
+                    millisLeft() / 2,
+                    () -> transport.list(worker, asked, millisLeft()).onSuccess(page::tryComplete));
+            first.onComplete(any -> repeat.cancel())
+                    .onSuccess(page::tryComplete)
+                    .onFailure(page::tryFail);
+            return page.future();
         }
 
         private void retry(List<Integer> partitions, long timeoutMillis) {

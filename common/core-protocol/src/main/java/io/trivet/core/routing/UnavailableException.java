@@ -5,4 +5,9 @@ public final class UnavailableException extends RuntimeException {
     public UnavailableException(String message) {
         super(message, null, false, false);
     }
+
+    public static UnavailableException noClusterMap() {
+        return new UnavailableException(
+                "There is no cluster map yet. Start all map voters and a controller, and retry.");
+    }
 }
