@@ -9,6 +9,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.planning.UpgradePlanner;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
@@ -299,7 +300,8 @@ final class ClusterMapManager {
             ReplicatedClusterMap replicatedMap, CommandAttempt command, Function<ClusterMap, ClusterHealth> health) {
         return change(replicatedMap, known -> newest(known).flatMap(map -> command.applyTo(map, health.apply(map))))
                 .map(chosen -> chosen.map(command::result)
-                        .orElseGet(() -> AdminCommandHandler.notAccepted("There is no cluster map yet.")))
+                        .orElseGet(() -> AdminCommandHandler.notAccepted(
+                                UnavailableException.noClusterMap().getMessage())))
                 .otherwise(cause -> CommandAttempt.unknown(cause.getMessage()));
     }
 

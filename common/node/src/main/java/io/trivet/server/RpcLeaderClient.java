@@ -10,6 +10,7 @@ import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.ListingTransport;
 import io.trivet.core.routing.LeaderSearch;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -78,7 +79,7 @@ final class RpcLeaderClient implements ListingTransport, WatchFeedClient, Backup
     @Override
     public Future<BackupResponse> send(BackupRequest request, long timeoutMillis) {
         if (search.map().isEmpty()) {
-            return Future.failedFuture("there is no cluster map yet");
+            return Future.failedFuture(UnavailableException.noClusterMap());
         }
         int leader = search.leader(request.partition());
         List<Integer> partitions = List.of(request.partition());

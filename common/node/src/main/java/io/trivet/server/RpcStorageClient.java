@@ -53,7 +53,7 @@ final class RpcStorageClient implements WorkerStorageClient {
     private Future<Integer> partition(Bytes key) {
         return cluster.map()
                 .map(map -> Future.succeededFuture(map.partitionOf(key.array())))
-                .orElseGet(() -> Future.failedFuture(new UnavailableException("There is no cluster map yet.")));
+                .orElseGet(() -> Future.failedFuture(UnavailableException.noClusterMap()));
     }
 
     private Future<RpcResponse> send(Optional<String> address, RpcRequest request, long timeoutMillis) {

@@ -69,17 +69,21 @@ final class AttemptTimeout {
         long[] sorted = Arrays.copyOf(latencies, Math.min(recorded, WINDOW));
         Arrays.sort(sorted);
         long p99 = sorted[(sorted.length * 99 + 99) / 100 - 1];
+        millis = Math.max(settings.minMillis(), Math.min(p99, Integer.MAX_VALUE) * settings.factor());
+        if (millis > settings.maxMillis()) {
+            long underLoad = Math.min(MAX_MILLIS_UNDER_LOAD, MEDIAN_FACTOR * recentMedian());
+            millis = Math.min(millis, Math.max(settings.maxMillis(), underLoad));
+            slowUntil = scheduler.nowMillis() + RECENT_MILLIS / 2;
+        }
+    }
+
+    private long recentMedian() {
         long now = scheduler.nowMillis();
-        long[] recent = IntStream.range(0, sorted.length)
+        long[] recent = IntStream.range(0, Math.min(recorded, WINDOW))
                 .filter(i -> now - recordedAt[i] <= RECENT_MILLIS)
                 .mapToLong(i -> latencies[i])
                 .sorted()
                 .toArray();
-        long median = recent.length < MIN_RECENT ? 0 : recent[recent.length / 2];
-        long upperBound = Math.max(settings.maxMillis(), Math.min(MAX_MILLIS_UNDER_LOAD, MEDIAN_FACTOR * median));
-        slowUntil = now + RECENT_MILLIS / 2;
-
-        long wanted = Math.min(p99, upperBound) * settings.factor();
-        millis = Math.max(settings.minMillis(), Math.min(upperBound, wanted));
+        return recent.length < MIN_RECENT ? 0 : recent[recent.length / 2];
     }
 }

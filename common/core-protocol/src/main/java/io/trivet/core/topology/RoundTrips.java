@@ -14,6 +14,9 @@ public final class RoundTrips {
     /** The longest round trip between regions. Without this bound, an overloaded worker could delay its failover. */
     public static final long MAX_MILLIS = 400;
 
+    /** A write waits for the running commit, for its own commit, and sometimes for those of background work. */
+    public static final int MAX_COMMITS_PER_WRITE = 4;
+
     private final Map<Integer, Long> millisByWorker;
     private final long longestMillis;
     private final long commitMillis;

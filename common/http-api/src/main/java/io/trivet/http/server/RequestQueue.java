@@ -57,7 +57,10 @@ public final class RequestQueue {
             new TreeSet<>(Comparator.<Flow>comparingDouble(flow -> flow.served).thenComparingLong(flow -> flow.number));
     private final Set<Turn> counted = new LinkedHashSet<>();
     private final StartLoop loop = new StartLoop();
-    private double served;
+
+    /** The weight that the last started flow had been served. A flow that was idle continues from here. */
+    private double baseline;
+
     private double averageMillis;
     private long lastFlowNumber;
     private long waitingBytes;
@@ -241,7 +244,7 @@ public final class RequestQueue {
         waitingBytes += bytes;
         waiting++;
         // A flow gets no credit for the time in which it had no work.
-        flow.charge(Math.max(0, served - flow.served));
+        flow.charge(Math.max(0, baseline - flow.served));
         Scheduler.Cancellable expiry =
                 scheduler.schedule(turn.latestStart() - turn.arrivedAt, () -> dequeue(flow, turn, false));
         return turn.dequeued.future().andThen(done -> expiry.cancel());
@@ -286,7 +289,7 @@ public final class RequestQueue {
         loop.runWhile(() -> waiting > 0 && hasRoom(), () -> {
             Flow flow = nextFlows.first();
             Turn turn = flow.turns.iterator().next();
-            served = flow.served;
+            baseline = flow.served;
             dequeue(flow, turn, scheduler.nowMillis() <= turn.latestStart() && turn.caller.isConnected());
         });
     }
@@ -303,7 +306,7 @@ public final class RequestQueue {
                         .toList()
                         .forEach(Turn::stopCounting);
                 startWaiting();
-                flows.values().removeIf(flow -> flow.turns.isEmpty() && (waiting == 0 || flow.served <= served));
+                flows.values().removeIf(flow -> flow.turns.isEmpty() && (waiting == 0 || flow.served <= baseline));
                 wakeLater();
             });
         }

@@ -7,6 +7,7 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.StoredLimit;
@@ -38,9 +39,6 @@ public final class ClusterCalls {
 
     /** The estimated memory for one listed key without its value, as objects plus JSON. */
     private static final int BYTES_PER_LISTED_KEY = 512;
-
-    /** A write waits for the running commit, for its own, and sometimes for those of background work. */
-    private static final int COMMITS_PER_WRITE = 4;
 
     private static final int WRITES_PER_TRANSACTION = 3;
 
@@ -117,8 +115,9 @@ public final class ClusterCalls {
 
     /** Slow disks are not overload. */
     private long loadMillis(long start, int writes) {
-        long diskMillis =
-                writes * COMMITS_PER_WRITE * backend.cluster().roundTrips().commitMillis();
+        long diskMillis = writes
+                * RoundTrips.MAX_COMMITS_PER_WRITE
+                * backend.cluster().roundTrips().commitMillis();
         return Math.max(0, scheduler.nowMillis() - start - diskMillis);
     }
 

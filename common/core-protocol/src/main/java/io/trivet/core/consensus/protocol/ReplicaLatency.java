@@ -16,9 +16,6 @@ public final class ReplicaLatency {
     private static final int MEAN_MULTIPLIER = 5;
     private static final long MAX_EXPECTED_MILLIS = 2_000;
 
-    /** A write waits for the running commit, for its own commit, and sometimes for those of background work. */
-    private static final int COMMITS = 4;
-
     /** A slower response comes from a replica that was frozen, and says nothing about load. */
     private static final long MAX_SAMPLE_MILLIS = 4_000;
 
@@ -96,8 +93,11 @@ public final class ReplicaLatency {
         long waitMillis = Math.max(writeWaitMillis(advance()), current.longestWriteWait);
         long othersMillis = Math.max(waitMillis, previous.longestWriteWait)
                 - roundTrips.get().longestMillis();
-        long recentMillis = Math.max(expectedMillis(), Math.min(MAX_EXPECTED_MILLIS, COMMITS * othersMillis));
-        return Math.max(recentMillis, COMMITS * roundTrips.get().commitMillis());
+        long recentMillis = Math.max(
+                expectedMillis(), Math.min(MAX_EXPECTED_MILLIS, RoundTrips.MAX_COMMITS_PER_WRITE * othersMillis));
+        return Math.max(
+                recentMillis,
+                RoundTrips.MAX_COMMITS_PER_WRITE * roundTrips.get().commitMillis());
     }
 
     private long writeWaitMillis(long now) {
