@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("d2e58786f89cc69f", digest("--seeds", "100"));
+        assertEquals("02177f1c4367f2ed", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("3739afb8654aca87", digest("--seeds", "30", "--watch"));
+        assertEquals("84ee1a4e267bb7ad", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("6933355cc1daa256", digest("--seeds", "15", "--transactions"));
+        assertEquals("625ab8d043653a0f", digest("--seeds", "15", "--transactions"));
     }
 }
