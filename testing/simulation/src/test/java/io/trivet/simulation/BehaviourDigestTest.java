@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("02177f1c4367f2ed", digest("--seeds", "100"));
+        assertEquals("1ea8a6faa81ec7d1", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("84ee1a4e267bb7ad", digest("--seeds", "30", "--watch"));
+        assertEquals("bb28b14872910704", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("625ab8d043653a0f", digest("--seeds", "15", "--transactions"));
+        assertEquals("205da624ad7b7250", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 public final class ClusterKeyListing implements KeyListing {
     private static final long RETRY_DELAY_MILLIS = 25;
 
-    /** Only a lost message needs this limit, because the search notices a failed leader. Doubles with each failure. */
-    private static final long FIRST_TIMEOUT_MILLIS = 1_500;
+    /** Only a lost message needs a repeat, because the search notices a failed leader. */
+    private static final long FIRST_REPEAT_MILLIS = 1_500;
 
     private final ListingTransport transport;
     private final Scheduler scheduler;
@@ -72,11 +72,11 @@ public final class ClusterKeyListing implements KeyListing {
             Scheduler.Cancellable timer = scheduler.schedule(
                     millisLeft(),
                     () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."));
-            fetch(IntStream.range(0, partitions).boxed().toList(), FIRST_TIMEOUT_MILLIS);
+            fetch(IntStream.range(0, partitions).boxed().toList());
             return done.future().onComplete(result -> timer.cancel());
         }
 
-        private void fetch(List<Integer> partitions, long timeoutMillis) {
+        private void fetch(List<Integer> partitions) {
             if (partitions.stream().anyMatch(search::isUnavailable)) {
                 fail("Cannot list keys: most replicas of a partition are down.");
             }
@@ -89,14 +89,17 @@ public final class ClusterKeyListing implements KeyListing {
                 byLane.computeIfAbsent(new Lane(leader, transport.laneOf(leader, partition)), lane -> new ArrayList<>())
                         .add(partition);
             }
-            byLane.forEach((lane, some) -> fetch(lane.worker, some, timeoutMillis));
+            byLane.forEach((lane, some) -> fetch(lane.worker, some));
         }
 
-        private void fetch(int worker, List<Integer> partitions, long timeoutMillis) {
+        private void fetch(int worker, List<Integer> partitions) {
             int limit = limitForPartitions.applyAsInt(partitions.size());
             LaneQuery asked = new LaneQuery(partitions, query.prefix(), query.after(), limit, query.values());
-            search.whileLeading(worker, partitions, send(worker, asked, timeoutMillis))
-                    .onFailure(cause -> retry(partitions, Math.min(2 * timeoutMillis, query.timeoutMillis())))
+            Promise<LanePage> response = Promise.promise();
+            send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
+            search.whileLeading(worker, partitions, response.future())
+                    .onFailure(response::tryFail)
+                    .onFailure(cause -> retry(partitions))
                     .onSuccess(page -> {
                         merger.add(page);
                         List<Integer> unserved = partitions.stream()
@@ -106,31 +109,28 @@ public final class ClusterKeyListing implements KeyListing {
                         if (missing == 0) {
                             done.tryComplete(merger);
                         } else if (!unserved.isEmpty()) {
-                            retry(unserved, timeoutMillis);
+                            retry(unserved);
                         }
                     });
         }
 
-        /** A list with a short timeout has no time for a retry, so it repeats a request that may only be slow. */
-        private Future<LanePage> send(int worker, LaneQuery asked, long timeoutMillis) {
-            Future<LanePage> first = transport.list(worker, asked, Math.min(timeoutMillis, millisLeft()));
-            if (query.timeoutMillis() >= 2 * FIRST_TIMEOUT_MILLIS) {
-                return first;
+        /** Repeats the request at doubling intervals. The first response counts, because the leader may be slow. */
+        private void send(int worker, LaneQuery asked, long repeatMillis, Promise<LanePage> response) {
+            transport
+                    .list(worker, asked, millisLeft())
+                    .onSuccess(response::tryComplete)
+                    .onFailure(response::tryFail);
+            if (repeatMillis < millisLeft()) {
+                Scheduler.Cancellable repeat =
+                        scheduler.schedule(repeatMillis, () -> send(worker, asked, 2 * repeatMillis, response));
+                response.future().onComplete(any -> repeat.cancel());
             }
-            Promise<LanePage> page = Promise.promise();
-            Scheduler.Cancellable repeat = scheduler.schedule(
-                    millisLeft() / 2,
-                    () -> transport.list(worker, asked, millisLeft()).onSuccess(page::tryComplete));
-            first.onComplete(any -> repeat.cancel())
-                    .onSuccess(page::tryComplete)
-                    .onFailure(page::tryFail);
-            return page.future();
         }
 
-        private void retry(List<Integer> partitions, long timeoutMillis) {
+        private void retry(List<Integer> partitions) {
             if (!done.future().isComplete()) {
                 Future.join(search.find(partitions), scheduler.delay(RETRY_DELAY_MILLIS))
-                        .onComplete(found -> fetch(partitions, timeoutMillis));
+                        .onComplete(found -> fetch(partitions));
             }
         }
 
