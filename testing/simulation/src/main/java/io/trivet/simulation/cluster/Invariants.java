@@ -145,9 +145,14 @@ public final class Invariants {
                 .computeIfAbsent(row.stamp(), s -> new SentRow(row));
         Ballot promised = promises.getOrDefault(partition, Map.of()).getOrDefault(worker, Ballot.NONE);
         boolean below = row.stamp().ballot().isBelow(promised);
-        if (below && !sent.chosen && !isPurged(register, row) && !isHeldByLaterQuorum(partition, sent, promised)) {
-            report("invariant 3: worker " + worker + " promised " + promised + " and stored the unchosen "
-                    + name(partition, entry.key()) + " " + row);
+        if (below && !sent.chosen && !isPurged(register, row)) {
+            if (!isHeldByLaterQuorum(partition, sent, promised)) {
+                report("invariant 3: worker " + worker + " promised " + promised + " and stored the unchosen "
+                        + name(partition, entry.key()) + " " + row);
+            }
+            // From now on, invariant 2 checks that no leader misses this row.
+            sent.chosen = true;
+            recordChosen(register, row);
         }
         sent.stored = sent.stored.with(worker);
         PartitionConfig config = configs.getOrDefault(partition, new TreeMap<>())
@@ -191,7 +196,7 @@ public final class Invariants {
      * Invariants 2, 5 and 7: every later leader learns a chosen row or a newer one, and purged values never return. A
      * learned row counts as chosen from then on; see {@link #isHeldByLaterQuorum}.
      */
-    void onRowLearned(int partition, Ballot ballot, Bytes key, Optional<Row> known) {
+    public void onRowLearned(int partition, Ballot ballot, Bytes key, Optional<Row> known) {
         Register register = new Register(partition, key);
         Row chosen = newestChosen.get(register);
         boolean later = chosen != null && !chosen.stamp().ballot().isAbove(ballot);

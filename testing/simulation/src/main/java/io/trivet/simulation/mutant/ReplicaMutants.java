@@ -45,6 +45,10 @@ final class ReplicaMutants {
                             .insertBefore(
                                     "prepareJoiningReplicas(proposer)", "true ? Future.<Void>succeededFuture() :")),
             Mutant.of(
+                    "a replica change completes after the sync of an earlier epoch",
+                    Scenario.SYNC_OF_EARLIER_EPOCH,
+                    in("ClusterHealth").replace("== epoch", ">= 0")),
+            Mutant.of(
                     "F9: a joining replica may miss its epoch",
                     Scenario.UNREACHABLE_JOINING_REPLICA,
                     in("JoiningReplicaSync")

@@ -34,6 +34,7 @@ public enum Scenario {
     UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
     MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
     ROW_ON_NEXT_VOTERS(VerificationScenarios::rowOnNextVoters),
+    SYNC_OF_EARLIER_EPOCH(VerificationScenarios::syncOfEarlierEpoch),
     FORGOTTEN_PROMISE(Scenario::forgottenPromise),
     PURGED_FUTURE_ID(Scenario::purgedFutureId),
     LATE_OWN_ROW(ListScenarios::lateOwnRow),

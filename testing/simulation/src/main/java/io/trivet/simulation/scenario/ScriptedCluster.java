@@ -113,6 +113,10 @@ final class ScriptedCluster {
         run(300);
     }
 
+    ClusterMap map() {
+        return map;
+    }
+
     PartitionConfig config() {
         return map.config(0);
     }

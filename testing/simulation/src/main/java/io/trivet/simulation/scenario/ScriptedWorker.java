@@ -160,6 +160,11 @@ final class ScriptedWorker {
         }
 
         @Override
+        public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
+            cluster.invariants().onRowLearned(partition, ballot, key, row);
+        }
+
+        @Override
         public void onElected(int partition, Ballot ballot, PartitionConfig config) {
             cluster.invariants().onElected(partition, ballot, config);
         }

@@ -4,14 +4,18 @@ import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import static io.trivet.simulation.scenario.ScriptedCluster.B;
 import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
+import static io.trivet.simulation.scenario.ScriptedCluster.E;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.data.Operation;
+import io.trivet.core.planning.ClusterHealth;
+import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The {@link Scenario}s in which a new leader is verified during a replica change. */
@@ -50,6 +54,31 @@ final class VerificationScenarios {
         return first.equals("10") && List.of("10", "11").contains(second)
                 ? Optional.empty()
                 : Optional.of("a client has read " + first + ", and then " + second);
+    }
+
+    /**
+     * B misses a write. D is synced for a change to A, B, D, which is then redirected to A, B, E. If D's sync could
+     * complete that change, B and E would be a quorum without the write.
+     */
+    static Optional<String> syncOfEarlierEpoch() {
+        ScriptedCluster cluster = new ScriptedCluster();
+        cluster.drop(ScriptedCluster.isolate(B));
+        cluster.lead(A);
+        cluster.worker(A).put("k", "new");
+        cluster.run(50);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, C, D);
+        ClusterHealth health = new ClusterHealth(
+                WorkerSet.of(A, B, C, D, E),
+                WorkerSet.empty(),
+                WorkerSet.empty(),
+                Map.of(0, cluster.config().epoch()));
+
+        cluster.drop(ScriptedCluster.isolate(A).or(ScriptedCluster.isolate(C)));
+        cluster.change(cluster.config().redirectChange(WorkerSet.of(A, B, E)), A, B, E);
+        new Planner(new Planner.Settings(3, 1))
+                .nextMap(cluster.map(), health)
+                .ifPresent(next -> cluster.change(next.config(0), B, B, E));
+        return read(cluster, B).equals("absent") ? Optional.of("a confirmed write is lost") : Optional.empty();
     }
 
     private static String read(ScriptedCluster cluster, int leader) {
