@@ -56,6 +56,13 @@ final class ClusterBootstrap {
         return Optional.empty();
     }
 
+    /** Names the map voters that are not up. Any thread may call this. */
+    Optional<String> missingVoters() {
+        List<String> missing = new ArrayList<>(settings.mapVoters());
+        discovery.workers().forEach(worker -> missing.remove(worker.name()));
+        return missing.isEmpty() ? Optional.empty() : Optional.of("waiting for " + String.join(", ", missing));
+    }
+
     /** Why there is no map yet, as a message for the operator. */
     String waitReason() {
         return waitReason;

@@ -1,7 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.console.Console;
-import io.trivet.controller.sites.SiteManager;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.AdminCommand;
@@ -10,6 +8,7 @@ import io.trivet.membership.ProcessExit;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
+import io.trivet.server.NodeServer;
 import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
@@ -24,8 +23,8 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Starts and stops a controller: its gateway, its map manager and its console. A controller stores nothing on disk. */
-final class ControllerServer implements LineageSource {
+/** Starts and stops a node that is only a {@link Controller}. Such a node stores nothing on disk. */
+final class ControllerServer implements NodeServer, LineageSource {
     /** A controller has no database, but reports that it has left in the same field as a worker. */
     private static final StoreReport LEFT = new StoreReport(Heartbeat.Status.LEAVING, "", 0, 0, 0);
 
@@ -33,10 +32,7 @@ final class ControllerServer implements LineageSource {
     private final ProcessExit processExit;
     private final ClusterMembership membership;
     private final GatewayServer server;
-    private final ControllerCandidacy candidacy;
-    private final ClusterMapManager mapManager;
-    private final SiteManager sites;
-    private final Console console;
+    private final Controller controller;
     private final Map<UUID, DatabaseLineage> lineages = new ConcurrentHashMap<>();
     private boolean left;
 
@@ -47,34 +43,29 @@ final class ControllerServer implements LineageSource {
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.server = new GatewayServer(
                 vertx, settings.server(), membership, GatewayServer.NO_LANES, this, this::execute, this::leave);
-        this.candidacy = new ControllerCandidacy(server.endpoint(), scheduler);
-        WorkerDiscovery discovery = new WorkerDiscovery(membership.nodeList());
-        ClusterBootstrap bootstrap =
-                new ClusterBootstrap(settings.bootstrap(), discovery, scheduler::nowMillis, UUID::randomUUID);
-        this.mapManager = new ClusterMapManager(
-                membership.maps(),
-                membership.connection(),
-                membership.connection()::session,
-                scheduler,
-                discovery,
-                bootstrap,
-                new MapMaintenance(discovery, server.availability(), settings.plan()),
-                candidacy);
-        this.sites = new SiteManager(vertx, scheduler, server, settings.sites(), mapManager::isLeading);
-        this.console = new Console(vertx, server, settings.console(), scheduler);
+        this.controller = new Controller(vertx, settings, membership, server);
         membership.onHeartbeat((node, heartbeat) -> heartbeat.lineage().ifPresent(this::recordLineage));
     }
 
+    @Override
+    public GatewayServer gateway() {
+        return server;
+    }
+
+    @Override
+    public Future<?> loadFiles() {
+        return server.loadFiles();
+    }
+
     /** Completes when the HTTP port is open and the node has joined the cluster. */
-    Future<Void> start() {
+    @Override
+    public Future<Void> start() {
         return membership
                 .checkPorts()
                 .compose(free -> server.listen())
                 .compose(listening -> membership.join(this::heartbeat))
                 .onFailure(this::exitIfPermanent)
-                .onSuccess(joined -> mapManager.start(membership::exitAsMisfit))
-                .onSuccess(joined -> sites.start())
-                .onSuccess(joined -> console.start());
+                .onSuccess(joined -> controller.start());
     }
 
     /** After any other failed start, a supervisor starts the controller again. */
@@ -84,21 +75,20 @@ final class ControllerServer implements LineageSource {
         }
     }
 
-    /** Lets another controller take over at the next heartbeat, without waiting for a timeout. */
     private Future<Void> leave() {
-        mapManager.stop();
-        candidacy.withdraw();
+        controller.withdraw();
         left = true;
         return Future.succeededFuture();
     }
 
-    Future<Void> stop() {
-        console.stop();
+    @Override
+    public Future<Void> stop() {
+        controller.stop();
         return leave().eventually(server::close).eventually(membership::leave);
     }
 
     private Future<CommandResult> execute(AdminCommand command) {
-        return mapManager.execute(command);
+        return controller.execute(command);
     }
 
     private Heartbeat heartbeat(String session) {
@@ -109,7 +99,7 @@ final class ControllerServer implements LineageSource {
                 membership.maps().version(),
                 PartitionReport.NONE,
                 left ? LEFT : StoreReport.NONE,
-                candidacy.eligibleForMillis(),
+                controller.eligibleForMillis(),
                 scheduler.nowMillis());
     }
 

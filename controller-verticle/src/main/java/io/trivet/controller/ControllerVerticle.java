@@ -1,32 +1,34 @@
 package io.trivet.controller;
 
 import io.trivet.membership.ProcessExit;
-import io.trivet.server.ServerStartup;
+import io.trivet.server.ControllerRole;
+import io.trivet.server.NodeServer;
+import io.trivet.server.NodeVerticle;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
-import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import java.util.List;
 
-/** The verticle that runs a controller, whether under {@code vertx run}, {@code deploy/local} or in a container. */
-public final class ControllerVerticle extends VerticleBase {
-    private ControllerServer controller;
-
+/** The entry point of a controller, for {@code vertx run} and {@code trivet server}. */
+public final class ControllerVerticle extends NodeVerticle implements ControllerRole.Provider {
     /** All settings of a controller, for the settings reference. */
     public static List<SettingGroup> settings() {
         return ControllerSettings.GROUPS;
     }
 
     @Override
-    public Future<?> start() {
-        Configuration configuration =
-                ServerStartup.readConfiguration(vertx, config(), System.getenv(), ControllerSettings.GROUPS);
-        controller = new ControllerServer(vertx, ControllerSettings.read(configuration), ProcessExit::halt);
-        return controller.start();
+    public List<SettingGroup> settingGroups() {
+        return settings();
     }
 
     @Override
-    public Future<?> stop() {
-        return controller.stop();
+    public ControllerRole.Factory controllerFactory(Vertx host, Configuration configuration) {
+        return (membership, gateway) ->
+                new Controller(host, ControllerSettings.read(configuration), membership, gateway);
+    }
+
+    @Override
+    protected NodeServer createServer(Configuration configuration) {
+        return new ControllerServer(vertx, ControllerSettings.read(configuration), ProcessExit::halt);
     }
 }

@@ -89,7 +89,7 @@ final class ConsolePermissionsIT {
         ConsoleSettings console = new ConsoleSettings(
                 Optional.of(URI.create("http://127.0.0.1:1")), Optional.of(FAULT_KEY), Optional.empty());
         new Console(vertx, server, console, scheduler).start();
-        return server.listen();
+        return server.loadFiles().compose(loaded -> server.listen());
     }
 
     private HttpResponse<Stream<String>> get(String target, String token) {

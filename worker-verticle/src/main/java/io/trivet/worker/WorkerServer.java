@@ -2,16 +2,20 @@ package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.AdminCommandHandler;
+import io.trivet.server.ControllerRole;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.LineageSource;
+import io.trivet.server.NodeServer;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.NodeFacts.Postgres;
+import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.PostgresStore;
@@ -41,7 +45,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Let the lanes serve their partitions.
  * </ol>
  */
-final class WorkerServer implements LineageSource {
+final class WorkerServer implements NodeServer, LineageSource {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerServer.class);
     private static final Set<StoreException.Kind> FATAL =
             Set.of(StoreException.Kind.UNSUPPORTED, StoreException.Kind.OUTDATED, StoreException.Kind.DAMAGED);
@@ -58,6 +62,7 @@ final class WorkerServer implements LineageSource {
     private final ClusterMembership membership;
     private final GatewayServer gateway;
     private final LaneGroup lanes;
+    private final Optional<ControllerRole> controller;
     private Optional<PostgresLogin> login = Optional.empty();
     private Optional<WorkerDatabase> database = Optional.empty();
     private volatile Optional<WorkerState> workerState = Optional.empty();
@@ -69,7 +74,11 @@ final class WorkerServer implements LineageSource {
     private Optional<Future<Void>> leadershipsTransferred = Optional.empty();
     private boolean stopped;
 
-    WorkerServer(Vertx vertx, WorkerSettings settings, ProcessExit processExit) {
+    WorkerServer(
+            Vertx vertx,
+            WorkerSettings settings,
+            Optional<ControllerRole.Factory> controller,
+            ProcessExit processExit) {
         this.vertx = vertx;
         this.settings = settings;
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
@@ -77,13 +86,8 @@ final class WorkerServer implements LineageSource {
         this.membership = new ClusterMembership(
                 vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
         this.gateway = new GatewayServer(
-                vertx,
-                settings.server(),
-                membership,
-                settings.lanes(),
-                this,
-                AdminCommandHandler::rejectAll,
-                this::prepareShutdown);
+                vertx, settings.server(), membership, settings.lanes(), this, this::execute, this::prepareShutdown);
+        this.controller = controller.map(factory -> factory.create(membership, gateway));
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
         gateway.doctor().includePostgres(this::postgresFacts);
@@ -92,12 +96,20 @@ final class WorkerServer implements LineageSource {
         settings.postgresDisk().ifPresent(directory -> DiskMetrics.start(vertx, gateway.metrics(), directory));
     }
 
+    @Override
+    public GatewayServer gateway() {
+        return gateway;
+    }
+
+    @Override
+    public Future<?> loadFiles() {
+        return loadLogin().compose(loaded -> gateway.loadFiles());
+    }
+
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
-    Future<Void> start() {
-        return loadLogin()
-                .compose(loaded -> membership.checkPorts())
-                .compose(free -> gateway.listen())
-                .onSuccess(listening -> openDatabase());
+    @Override
+    public Future<Void> start() {
+        return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> openDatabase());
     }
 
     private Future<PostgresLogin> loadLogin() {
@@ -180,6 +192,7 @@ final class WorkerServer implements LineageSource {
                 new LeadershipManager(membership, gateway.endpoint(), state, settings.lanes(), lanes::tryToLead));
         membership.maps().onNewer(map -> onNewMap(map, state));
         saveLastSeenPeriodically(state);
+        controller.ifPresent(ControllerRole::start);
     }
 
     private void saveLastSeenPeriodically(WorkerState state) {
@@ -293,12 +306,19 @@ final class WorkerServer implements LineageSource {
                 membership.maps().version(),
                 state.leadershipReport(),
                 state.storeReport(),
-                0,
+                controller.map(ControllerRole::eligibleForMillis).orElse(0L),
                 scheduler.nowMillis());
     }
 
+    private Future<RpcResponse.CommandResult> execute(AdminCommand command) {
+        return controller.map(own -> own.execute(command)).orElseGet(() -> AdminCommandHandler.rejectAll(command));
+    }
+
     private Future<Void> prepareShutdown() {
-        return leadership.map(LeadershipManager::prepareShutdown).orElse(Future.succeededFuture());
+        return leadership
+                .map(LeadershipManager::prepareShutdown)
+                .orElse(Future.succeededFuture())
+                .onSuccess(left -> controller.ifPresent(ControllerRole::withdraw));
     }
 
     /** Every lane calls this from its own event loop before it stops. */
@@ -319,8 +339,10 @@ final class WorkerServer implements LineageSource {
      * Closes the gateway and leaves the cluster before closing the database, so that this worker accepts no work that
      * it cannot do. Vert.x has already stopped the lanes, which first transferred their leaderships.
      */
-    Future<Void> stop() {
+    @Override
+    public Future<Void> stop() {
         stopped = true;
+        controller.ifPresent(ControllerRole::stop);
         return gateway.close()
                 .eventually(membership::leave)
                 .eventually(() -> database.map(WorkerDatabase::close).orElse(Future.succeededFuture()));

@@ -1,16 +1,27 @@
 package io.trivet.worker;
 
 import io.trivet.membership.ProcessExit;
-import io.trivet.server.ServerStartup;
+import io.trivet.server.ControllerRole;
+import io.trivet.server.NodeServer;
+import io.trivet.server.NodeVerticle;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
-import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The entry point of a worker, for {@code vertx run}, {@code deploy/local} and containers. */
-public final class WorkerVerticle extends VerticleBase {
-    private WorkerServer worker;
+/** The entry point of a worker, for {@code vertx run} and {@code trivet server}. */
+public final class WorkerVerticle extends NodeVerticle {
+    private final Optional<ControllerRole.Provider> controller;
+
+    public WorkerVerticle() {
+        this.controller = Optional.empty();
+    }
+
+    /** Creates a node with both roles. */
+    public WorkerVerticle(ControllerRole.Provider controller) {
+        this.controller = Optional.of(controller);
+    }
 
     /** Returns all settings of a worker, for the settings reference. */
     public static List<SettingGroup> settings() {
@@ -18,15 +29,18 @@ public final class WorkerVerticle extends VerticleBase {
     }
 
     @Override
-    public Future<?> start() {
-        Configuration configuration =
-                ServerStartup.readConfiguration(vertx, config(), System.getenv(), WorkerSettings.GROUPS);
-        worker = new WorkerServer(vertx, WorkerSettings.read(configuration), ProcessExit::halt);
-        return worker.start();
+    protected List<SettingGroup> settingGroups() {
+        return Stream.concat(settings().stream(), controller.stream().flatMap(role -> role.settingGroups().stream()))
+                .distinct()
+                .toList();
     }
 
     @Override
-    public Future<?> stop() {
-        return worker.stop();
+    protected NodeServer createServer(Configuration configuration) {
+        return new WorkerServer(
+                vertx,
+                WorkerSettings.read(configuration),
+                controller.map(role -> role.controllerFactory(vertx, configuration)),
+                ProcessExit::halt);
     }
 }

@@ -20,6 +20,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +57,7 @@ class LaneVerticleTest {
                             settings.server(),
                             membership,
                             1,
-                            new WorkerServer(vertx, settings, (code, reason) -> {}),
+                            new WorkerServer(vertx, settings, Optional.empty(), (code, reason) -> {}),
                             AdminCommandHandler::rejectAll,
                             Future::succeededFuture),
                     scheduler -> new LaneEnvironment(

@@ -16,10 +16,14 @@ public final class ActiveControllerElection {
     private ActiveControllerElection() {}
 
     public static Optional<NodeInfo> find(NodeList nodeList) {
-        List<NodeInfo> controllers = nodeList.liveNodes().stream()
-                .filter(node ->
-                        node.role() == Role.CONTROLLER && node.heartbeat().eligibleForMillis() > 0)
+        List<NodeInfo> candidates = nodeList.liveNodes().stream()
+                .filter(node -> node.heartbeat().eligibleForMillis() > 0)
                 .toList();
+        // Separate controllers go first, because a node of 1.0.0 knows no others.
+        List<NodeInfo> separate = candidates.stream()
+                .filter(node -> node.role() == Role.CONTROLLER)
+                .toList();
+        List<NodeInfo> controllers = separate.isEmpty() ? candidates : separate;
         long earliest = controllers.stream()
                 .mapToLong(ActiveControllerElection::candidateSince)
                 .min()

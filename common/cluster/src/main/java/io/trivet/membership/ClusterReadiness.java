@@ -5,6 +5,7 @@ import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Decides whether this node reaches enough of the cluster to report itself as ready. */
 final class ClusterReadiness {
@@ -34,9 +35,14 @@ final class ClusterReadiness {
                 .toArray());
         boolean anyQuorum = map.partitions().stream()
                 .anyMatch(assignment -> Quorum.of(assignment.config()).isReachedBy(reachable));
-        return anyQuorum
-                ? Optional.empty()
-                : Optional.of(
-                        "only %d of the workers can be reached, too few to serve any key".formatted(reachable.size()));
+        if (anyQuorum) {
+            return Optional.empty();
+        }
+        String missing = map.workers().stream()
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED && !reachable.contains(worker.number()))
+                .map(WorkerInfo::name)
+                .collect(Collectors.joining(", "));
+        return Optional.of("only %d of the workers can be reached, too few to serve any key; waiting for %s"
+                .formatted(reachable.size(), missing));
     }
 }

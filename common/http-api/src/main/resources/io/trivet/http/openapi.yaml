@@ -2597,6 +2597,7 @@ components:
       properties:
         name: { type: string }
         role: { enum: [worker, controller] }
+        controller: { type: boolean, description: 'Present if the node runs a controller, also beside a worker' }
         status: { $ref: '#/components/schemas/Status' }
         heartbeat_age_ms: { type: integer, description: The age of the last heartbeat; absent if none has arrived }
         url: { type: string }

@@ -174,7 +174,8 @@ final class ClusterStateView implements ClusterInfo {
                 role(node.role()),
                 availability.health(silenceMillis),
                 silenceMillis,
-                stats(heartbeat, availability.health(silenceMillis) == NodeHealth.DOWN));
+                stats(heartbeat, availability.health(silenceMillis) == NodeHealth.DOWN),
+                node.role() == Heartbeat.Role.CONTROLLER || heartbeat.eligibleForMillis() > 0);
     }
 
     private long silenceMillis(NodeInfo info) {

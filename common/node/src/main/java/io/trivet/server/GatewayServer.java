@@ -150,6 +150,18 @@ public final class GatewayServer {
         });
     }
 
+    /** Any thread may call this. */
+    Future<Void> leaveBeforeStop() {
+        return callOnMainLoop(() -> new LeaveBeforeStop(membership.scheduler(), this::leave, this::lacksQuorum)
+                .run(settings.stopTimeout()));
+    }
+
+    /** Whether this node has joined, but has found too few workers to serve any key. Any thread may call this. */
+    boolean lacksQuorum() {
+        return membership.connection().session().isPresent()
+                && membership.notReadyReason().isPresent();
+    }
+
     private Future<JsonObject> diagnose() {
         return callOnMainLoop(doctor::diagnose);
     }
@@ -166,17 +178,26 @@ public final class GatewayServer {
         return Future.fromCompletionStage(result.future().toCompletionStage(), vertx.getOrCreateContext());
     }
 
-    /** The only loop of a controller, to which the console adds its routes. */
+    /** The loop to which the console adds its routes. */
     public GatewayLoop mainLoop() {
         return mainLoop;
     }
 
-    /** Completes when clients can connect. */
+    /** Reads the users and all certificates, and follows their files. */
+    public Future<?> loadFiles() {
+        return membership
+                .connection()
+                .loadCertificates(vertx)
+                .compose(loaded -> security.load(
+                        settings.http().host(), settings.http().https().isPresent()))
+                .compose(loaded -> loadCertificates());
+    }
+
+    /** Completes when clients can connect. Call {@link #loadFiles} first. */
     public Future<Void> listen() {
         availability.start(membership.maps());
-        return security.start(settings.http().host(), settings.http().https().isPresent())
-                .compose(started -> loadCertificates())
-                .compose(loaded -> listen(mainLoop))
+        return security.start()
+                .compose(started -> listen(mainLoop))
                 .onSuccess(server -> actualPort = server.actualPort())
                 .mapEmpty();
     }

@@ -68,14 +68,20 @@ final class HttpSecurity {
     }
 
     /** Fails with an {@link InvalidSettingsException} if the node must not listen. */
-    Future<Void> start(String httpHost, boolean https) {
+    Future<Void> load(String httpHost, boolean https) {
         return authentication
                 .start(httpHost, https)
                 .compose(loaded -> vertx.<Void>executeBlocking(() -> {
                     auth.oidc().flatMap(OidcSettings::authorities).ifPresent(this::watchAuthorities);
+                    return null;
+                }));
+    }
+
+    Future<Void> start() {
+        return vertx.<Void>executeBlocking(() -> {
                     auditor.ifPresent(active -> active.log().start());
                     return null;
-                }))
+                })
                 .onSuccess(opened -> oidc.ifPresent(OidcVerifier::start));
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,10 +32,12 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nEnvironment variables such as TRIVET_NAME override the file's settings.",
             "Java gets the options in conf/jvm.options, and then those in JAVA_OPTS.",
-            "%nExample:",
-            "  trivet server worker --config /etc/trivet/w1.json",
+            "%nExamples:",
+            "  trivet server --config /etc/trivet/node.json",
+            "  trivet server --config /etc/trivet/node.json --check",
+            "  trivet server worker --config /etc/trivet/worker.json",
             "%nExit codes:",
-            "   2 wrong usage",
+            "   2 wrong usage, or --check has found a mistake",
             "   3 the node needs an operator; do not restart it automatically",
             "  15 the node could not start"
         })
@@ -53,8 +55,18 @@ public final class NodeMain implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "ROLE", description = "worker, controller, or the class name of your own verticle.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ROLE",
+            description =
+                    "worker, controller, or the class name of your own verticle. Without a role, the node is both a"
+                            + " worker and a controller.")
     private String role;
+
+    @Option(
+            names = "--check",
+            description = "Only checks the settings and the files that they name. The node may be running.")
+    private boolean check;
 
     @Option(names = "--config", paramLabel = "FILE", description = "A JSON file with the node's settings.")
     private Path settingsFile;
@@ -78,36 +90,76 @@ public final class NodeMain implements Callable<Integer> {
                 .putIfAbsent(
                         "io.netty.maxDirectMemory",
                         Long.toString(Runtime.getRuntime().maxMemory() / 2));
-        int code = new CommandLine(new NodeMain()).setExpandAtFiles(false).execute(arguments);
+        NodeMain command = new NodeMain();
+        int code = new CommandLine(command).setExpandAtFiles(false).execute(arguments);
         // After a successful start, the threads of Vert.x keep the process alive.
-        if (code != 0) {
+        if (code != 0 || command.check) {
             System.exit(code);
         }
     }
 
     @Override
-    public Integer call() {
-        if (!VERTICLES.containsKey(role) && !role.contains(".")) {
-            throw wrongUsage("Unknown role '" + role + "'. Use worker or controller.");
-        }
+    public Integer call() throws InterruptedException {
         if (eventLoops < 1) {
             throw wrongUsage("--event-loops must be at least 1.");
         }
+        Deployable verticle = createVerticle();
         DeploymentOptions deployment = new DeploymentOptions().setConfig(readSettings());
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(eventLoops)
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(DNS_CACHE_SECONDS)));
-        Logger log = LoggerFactory.getLogger(NodeMain.class);
+        if (check && verticle instanceof NodeVerticle node) {
+            return check(vertx, node, deployment);
+        }
+        Future<String> deployed = vertx.deployVerticle(verticle, deployment);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, verticle, deployed), "trivet-stop"));
+        if (!awaitStart(deployed)) {
+            return EXIT_START_FAILED;
+        }
+        if (verticle instanceof NodeVerticle node) {
+            SystemdNotifier.follow(node.gateway());
+        }
+        return 0;
+    }
 
-        Future<String> deployed = vertx.deployVerticle(VERTICLES.getOrDefault(role, role), deployment);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, deployed, log), "trivet-stop"));
+    /** The modules of the verticles depend on this one, so only their names are known here. */
+    private Deployable createVerticle() {
+        if (check && role != null && !VERTICLES.containsKey(role)) {
+            throw wrongUsage("--check works only for the roles worker and controller, and without a role.");
+        }
+        try {
+            return role != null
+                    ? verticleClass(role).getConstructor().newInstance()
+                    : verticleClass("worker")
+                            .getConstructor(ControllerRole.Provider.class)
+                            .newInstance(
+                                    verticleClass("controller").getConstructor().newInstance());
+        } catch (ClassNotFoundException | ClassCastException e) {
+            throw wrongUsage("Unknown role '" + role + "'. Use worker or controller, or no role for both.");
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot create the verticle", e);
+        }
+    }
+
+    private static Class<? extends Deployable> verticleClass(String name) throws ClassNotFoundException {
+        return Class.forName(VERTICLES.getOrDefault(name, name)).asSubclass(Deployable.class);
+    }
+
+    private int check(Vertx vertx, NodeVerticle node, DeploymentOptions deployment) {
+        if (!awaitStart(vertx.deployVerticle(node.checkOnly(), deployment))) {
+            return CommandLine.ExitCode.USAGE;
+        }
+        spec.commandLine().getOut().println("The settings are valid.");
+        return 0;
+    }
+
+    private static boolean awaitStart(Future<String> deployed) {
         deployed.otherwiseEmpty().await();
         if (deployed.failed()) {
             ServerStartup.logFailure(deployed.cause());
-            return EXIT_START_FAILED;
         }
-        return 0;
+        return deployed.succeeded();
     }
 
     private JsonObject readSettings() {
@@ -126,12 +178,16 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     /** Lets a start end first. Otherwise its next step would fail on the closed event loops. */
-    private static void stop(Vertx vertx, Future<String> deployed, Logger log) {
+    private static void stop(Vertx vertx, Deployable verticle, Future<String> deployed) {
         try {
             deployed.otherwiseEmpty().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+            if (deployed.succeeded() && verticle instanceof NodeVerticle node) {
+                node.gateway().leaveBeforeStop().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+            }
             vertx.close().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (TimeoutException late) {
-            log.error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);
+            LoggerFactory.getLogger(NodeMain.class)
+                    .error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);
         }
     }
 }

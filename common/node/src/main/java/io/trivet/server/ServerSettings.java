@@ -15,6 +15,7 @@ import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
 import io.trivet.telemetry.Logging;
 import io.trivet.transport.cluster.ClusterSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record ServerSettings(
         String name,
         String zone,
+        Duration stopTimeout,
         Logs logs,
         HttpListenerSettings http,
         ClusterSettings cluster,
@@ -39,6 +41,12 @@ public record ServerSettings(
             NodeStatus.Node.DEFAULT_ZONE,
             "The failure domain of this node, such as a rack. The replicas of a key are spread over the zones."
                     + " `default` means that the node has no zone.");
+    private static final Setting<Duration> STOP_TIMEOUT = Setting.of(
+            "STOP_TIMEOUT",
+            SettingType.DURATION.where(time -> time.toMillis() <= 90_000, "a duration of at most 90s"),
+            "30s",
+            "If a quorum needs a worker, `trivet server` delays its stop for at most this long. With `0s`, it only"
+                    + " hands over its partitions.");
     private static final Setting<Logging.Format> LOG_FORMAT = Setting.of(
             "LOG_FORMAT",
             SettingType.oneOf(Logging.Format.class),
@@ -51,7 +59,7 @@ public record ServerSettings(
             "The lowest level that the node logs. `debug` adds many lines, so use it only to find a fault.");
 
     private static final SettingGroup GROUP =
-            new SettingGroup("Every node", List.of(NAME, ZONE, LOG_FORMAT, LOG_LEVEL), List.of());
+            new SettingGroup("Every node", List.of(NAME, ZONE, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL), List.of());
 
     /**
      * The format and level of the node's own log, and its audit log if that is on.
@@ -87,6 +95,7 @@ public record ServerSettings(
         return new ServerSettings(
                 configuration.get(NAME),
                 configuration.get(ZONE),
+                configuration.get(STOP_TIMEOUT),
                 new Logs(
                         configuration.get(LOG_FORMAT),
                         configuration.get(LOG_LEVEL),

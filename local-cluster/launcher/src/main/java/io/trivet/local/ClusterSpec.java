@@ -99,8 +99,9 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 .put("HTTP_PORT", node.httpPort())
                 .put("CLUSTER_PORT", node.clusterPort())
                 .put("SEED_NODES", seedNodes)
-                // A user who kills a local worker wants to see the cluster react immediately.
-                .put("REPLACE_AFTER", "0s");
+                // A user who kills or stops a local worker wants to see the cluster react immediately.
+                .put("REPLACE_AFTER", "0s")
+                .put("STOP_TIMEOUT", "0s");
         if (!node.isWorker()) {
             JsonArray mapVoters = new JsonArray();
             workerNodes().stream()

@@ -165,6 +165,7 @@ final class ClusterManifestsTest {
                 "CLUSTER_TLS",
                 "POSTGRES_PASSWORD",
                 "WRITE_QUORUM",
+                "STOP_TIMEOUT",
                 "CONSOLE_COMMAND",
                 "CONSOLE_FAULT_SERVER",
                 "CONSOLE_FAULT_SERVER_KEY"));

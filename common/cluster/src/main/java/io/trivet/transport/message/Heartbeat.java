@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param lineage the lineage of the node's database, if it has one
  * @param mapVersion the newest cluster map version that the node has seen, or 0
  * @param eligibleForMillis how long a controller has been able to manage the cluster map, or 0 if it is not. The
- *     controller with the longest time is the active one.
+ *     controller with the longest time is the active one. A worker with a time above 0 has both roles.
  * @param sentAtMillis the time on the sender's monotonic clock
  */
 public record Heartbeat(

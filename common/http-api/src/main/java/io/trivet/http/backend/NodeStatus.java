@@ -12,9 +12,15 @@ import java.util.OptionalInt;
  * The state of one node, as this node sees it.
  *
  * @param heartbeatAgeMillis 0 for this node, {@link #NEVER_HEARD} if no heartbeat has arrived
+ * @param runsController also true for a worker with both roles, until it leaves
  */
-public record NodeStatus(Node node, Role role, NodeHealth health, long heartbeatAgeMillis, Stats stats) {
+public record NodeStatus(
+        Node node, Role role, NodeHealth health, long heartbeatAgeMillis, Stats stats, boolean runsController) {
     public static final long NEVER_HEARD = -1;
+
+    public NodeStatus(Node node, Role role, NodeHealth health, long heartbeatAgeMillis, Stats stats) {
+        this(node, role, health, heartbeatAgeMillis, stats, role == Role.CONTROLLER);
+    }
 
     /** Tells from these nodes how far an upgrade has come. */
     public static UpgradePlanner upgradeOf(ClusterMap map, List<NodeStatus> nodes) {

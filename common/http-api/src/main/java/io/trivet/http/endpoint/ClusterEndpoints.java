@@ -156,6 +156,9 @@ public final class ClusterEndpoints {
                 .put("zone", node.zone())
                 .put("version", node.release().name())
                 .put("map_version", status.stats().mapVersion());
+        if (status.runsController()) {
+            json.put("controller", true);
+        }
         if (status.stats().database().equals(NodeStatus.Stats.LEAVING)) {
             json.put("leaving", true);
         }

@@ -1,0 +1,15 @@
+package io.trivet.server;
+
+import io.vertx.core.Future;
+
+/** Starts and stops one node. Use it on the node's main event loop. */
+public interface NodeServer {
+    GatewayServer gateway();
+
+    /** Reads the files that the settings name, and fails if one is unusable. It opens no port and changes nothing. */
+    Future<?> loadFiles();
+
+    Future<Void> start();
+
+    Future<Void> stop();
+}

@@ -1,0 +1,44 @@
+package io.trivet.server;
+
+import io.trivet.settings.Configuration;
+import io.trivet.settings.SettingGroup;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.List;
+
+/** Reads a node's settings, and runs its {@link NodeServer}. */
+public abstract class NodeVerticle extends VerticleBase {
+    private volatile NodeServer server;
+
+    protected abstract List<SettingGroup> settingGroups();
+
+    protected abstract NodeServer createServer(Configuration configuration);
+
+    @Override
+    public final Future<?> start() {
+        return load().compose(loaded -> server.start());
+    }
+
+    @Override
+    public final Future<?> stop() {
+        return server.stop();
+    }
+
+    /** Returns a verticle that fails if this one would reject its settings. It may run beside the node. */
+    Deployable checkOnly() {
+        return checking -> {
+            init(checking.owner(), checking);
+            return load();
+        };
+    }
+
+    private Future<?> load() {
+        server = createServer(ServerStartup.readConfiguration(vertx, config(), System.getenv(), settingGroups()));
+        return server.loadFiles();
+    }
+
+    GatewayServer gateway() {
+        return server.gateway();
+    }
+}
