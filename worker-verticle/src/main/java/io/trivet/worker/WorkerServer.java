@@ -229,7 +229,7 @@ final class WorkerServer implements NodeServer, LineageSource {
                         membership.directory(),
                         () -> membership.maps().newest().orElseThrow(),
                         database -> declaredLost.contains(database),
-                        settings.isLoneTestWorker() ? 0 : LineageCollector.MAP_WAIT_MILLIS)
+                        settings.server().cluster().isAlone() ? 0 : LineageCollector.MAP_WAIT_MILLIS)
                 .onSuccess(confirmed -> {
                     LOG.info("Database verified. Serving partitions");
                     lineageConfirmed = true;

@@ -4,11 +4,9 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
-import io.trivet.settings.HostPort;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
-import io.trivet.transport.cluster.ClusterSettings;
 import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
 import java.nio.file.Path;
@@ -186,12 +184,5 @@ record WorkerSettings(
                         heap / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
                         Math.min(configuration.get(WORKER_CACHE_SIZE), heap / WORKER_CACHE_HEAP_DIVISOR)
                                 / configuration.get(STORAGE_THREADS))));
-    }
-
-    /** Whether this worker may lose its data, and contacts no other node. Such a worker does not wait for others. */
-    boolean isLoneTestWorker() {
-        ClusterSettings cluster = server.cluster();
-        return store.database().allowDataLoss()
-                && cluster.seedNodes().equals(List.of(new HostPort(cluster.host(), cluster.port())));
     }
 }

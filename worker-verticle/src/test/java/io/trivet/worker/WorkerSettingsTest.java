@@ -49,15 +49,6 @@ final class WorkerSettingsTest {
     }
 
     @Test
-    void aLoneTestWorkerMayLoseDataAndKnowsNoOtherNode() {
-        JsonObject mayLoseData = json().put("POSTGRES_ALLOW_DATA_LOSS", true);
-        assertTrue(read(mayLoseData).isLoneTestWorker());
-        assertFalse(read(json()).isLoneTestWorker());
-        assertFalse(read(mayLoseData.put("SEED_NODES", "127.0.0.1:5701,127.0.0.1:5702"))
-                .isLoneTestWorker());
-    }
-
-    @Test
     void readsThePostgresConnection() {
         WorkerSettings settings = read(json().put("POSTGRES_HOST", "db1")
                 .put("POSTGRES_PORT", 5433)

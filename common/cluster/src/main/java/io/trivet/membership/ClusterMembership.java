@@ -120,6 +120,9 @@ public final class ClusterMembership implements ClusterConnection.Listener, Node
      * nodes can notice. Otherwise a node that is started twice by mistake would make its first instance exit.
      */
     public Future<Void> checkPorts() {
+        if (cluster.isAlone()) {
+            return Future.succeededFuture();
+        }
         return connection
                 .loadCertificates(vertx)
                 .compose(loaded -> vertx.executeBlocking(() -> {

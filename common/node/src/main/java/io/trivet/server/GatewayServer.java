@@ -261,10 +261,14 @@ public final class GatewayServer {
         ReadinessWarmUp warmUp = new ReadinessWarmUp(
                 membership.scheduler(),
                 () -> membership.notReadyReason().isEmpty(),
-                () -> partitions()
-                        .map(partition -> shared.cluster().leader(partition).isPresent() ? 1 : 0)
-                        .average()
-                        .orElse(0),
+                // Nobody competes with a node that is alone, so the reads may elect the leaders.
+                () -> settings.cluster().isAlone()
+                        ? 1
+                        : partitions()
+                                .map(partition ->
+                                        shared.cluster().leader(partition).isPresent() ? 1 : 0)
+                                .average()
+                                .orElse(0),
                 reads -> {
                     gateway.updateMap(newestMap());
                     return search.find(partitions().limit(reads).boxed().toList());

@@ -29,7 +29,7 @@ public final class TrivetClusterOptions {
 
     /**
      * Sets the number of controllers, up to 3. Several workers always get at least one controller. A single worker
-     * starts faster without a controller, but then admin commands fail.
+     * runs its own controller by default, and starts faster that way.
      */
     public TrivetClusterOptions setControllers(int controllers) {
         this.controllers = inRange("controllers", controllers, 0, MAX_CONTROLLERS);

@@ -46,7 +46,10 @@ final class ClusterCommands {
         @Option(names = "--workers", paramLabel = "N", description = "The workers of a new cluster. Default: 4.")
         private Optional<Integer> workers = Optional.empty();
 
-        @Option(names = "--controllers", paramLabel = "N", description = "The number of controllers. Default: 1.")
+        @Option(
+                names = "--controllers",
+                paramLabel = "N",
+                description = "The number of controllers. With 0, each worker runs one. Default: 1.")
         private Optional<Integer> controllers = Optional.empty();
 
         @Option(

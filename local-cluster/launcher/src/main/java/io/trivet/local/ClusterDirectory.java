@@ -101,7 +101,7 @@ public record ClusterDirectory(Path path) {
             JsonObject shared = new JsonObject();
             all.stream()
                     .filter(entry -> !(entry.getValue() instanceof JsonObject))
-                    .filter(entry -> !NodeSpec.isOnlyForOtherRole(entry.getKey(), node.isWorker()))
+                    .filter(entry -> !node.isOnlyForOtherRole(entry.getKey()))
                     .forEach(entry -> shared.put(entry.getKey(), entry.getValue()));
             return all.getValue(node.name()) instanceof JsonObject own ? shared.mergeIn(own) : shared;
         } catch (IOException | DecodeException e) {

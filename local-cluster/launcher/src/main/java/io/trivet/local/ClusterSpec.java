@@ -43,8 +43,8 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 workers.next() <= CONTROLLER_PORT_STEP,
                 "Cannot add workers beyond w99, and worker numbers are never reused. Start a new cluster with --data.");
         require(
-                controllers >= 1 && controllers <= MAX_CONTROLLERS,
-                "A local cluster must have 1 to " + MAX_CONTROLLERS + " controllers, not " + controllers + ".");
+                controllers >= 0 && controllers <= MAX_CONTROLLERS,
+                "A local cluster must have 0 to " + MAX_CONTROLLERS + " controllers, not " + controllers + ".");
         require(
                 port >= MIN_PORT && port <= MAX_PORT,
                 "--port must be from " + MIN_PORT + " to " + MAX_PORT + ", not " + port
@@ -63,10 +63,15 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     }
 
     List<NodeSpec> nodes() {
-        return Stream.concat(controllerNodes().stream(), workerNodes().stream()).toList();
+        return Stream.concat(separateControllers().stream(), workerNodes().stream())
+                .toList();
     }
 
     List<NodeSpec> controllerNodes() {
+        return nodes().stream().filter(NodeSpec::runsController).toList();
+    }
+
+    private List<NodeSpec> separateControllers() {
         return IntStream.rangeClosed(1, controllers)
                 .mapToObj(i -> new NodeSpec(
                         NodeSpec.Role.CONTROLLER, i, port + (i - 1) * CONTROLLER_PORT_STEP, tls.usesHttps()))
@@ -74,8 +79,9 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     }
 
     List<NodeSpec> workerNodes() {
+        NodeSpec.Role role = controllers == 0 ? NodeSpec.Role.BOTH : NodeSpec.Role.WORKER;
         return workers.numbers().stream()
-                .map(number -> new NodeSpec(NodeSpec.Role.WORKER, number, port + number, tls.usesHttps()))
+                .map(number -> new NodeSpec(role, number, port + number, tls.usesHttps()))
                 .toList();
     }
 
@@ -102,7 +108,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 // A user who kills or stops a local worker wants to see the cluster react immediately.
                 .put("REPLACE_AFTER", "0s")
                 .put("STOP_TIMEOUT", "0s");
-        if (!node.isWorker()) {
+        if (node.runsController()) {
             JsonArray mapVoters = new JsonArray();
             workerNodes().stream()
                     .limit(replicasFor(workers))

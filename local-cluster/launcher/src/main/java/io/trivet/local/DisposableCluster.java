@@ -20,8 +20,6 @@ import java.util.stream.Collectors;
 
 /** A local cluster for the test kit, on free ports and in a temporary directory. Closing it leaves nothing behind. */
 final class DisposableCluster implements AutoCloseable {
-    private static final String FIRST_WORKER = "w1";
-
     private final TestKitSpec spec;
     private final Cancellation cancellation;
     private final PortReservation ports;
@@ -39,19 +37,13 @@ final class DisposableCluster implements AutoCloseable {
         DirectoryCache.makeWorldReadable(directory.path());
         this.cluster = new LocalCluster(
                 directory, ports.spec(), NodeCommandLine.ofThisProcess(), spec::nodeSettings, spec.postgresSettings());
-        this.nodes = cluster.nodes().stream()
-                .filter(node -> node.spec().isWorker() || spec.controllers() > 0)
-                .toList();
+        this.nodes = cluster.nodes();
         this.requests = new TestKitRequests(cluster.security(), nodes, spec.token(), cancellation);
     }
 
     /** Starts all nodes on copies of a cached database, and returns their addresses and log files by name. */
     Map<String, String> start(DirectoryCache cache) throws IOException {
-        Path empty = cache.get("empty", this::createEmptyDatabase);
-        startOn(
-                spec.controllers() > 0
-                        ? empty
-                        : cache.get("bootstrapped-" + spec.bootstrapId(), target -> bootstrap(empty, target)));
+        startOn(cache.get("empty", this::createEmptyDatabase));
         Map<String, String> description = new LinkedHashMap<>();
         for (NodeProcess node : nodes) {
             JsonObject json = cluster.security()
@@ -73,15 +65,6 @@ final class DisposableCluster implements AutoCloseable {
         server.stop();
     }
 
-    /** A worker serves without a controller once its database holds a cluster map. */
-    private void bootstrap(Path empty, Path target) throws IOException {
-        try (DisposableCluster pair = new DisposableCluster(spec.withController(), cancellation)) {
-            pair.startOn(empty);
-            pair.cluster.stopWorker(FIRST_WORKER);
-            pair.cluster.postgresOf(FIRST_WORKER).orElseThrow().server().copyTo(target);
-        }
-    }
-
     private void startOn(Path database) {
         cluster.security()
                 .prepareCertificates(nodes.stream().map(NodeProcess::spec).toList());
@@ -98,13 +81,7 @@ final class DisposableCluster implements AutoCloseable {
 
     private void startAll() {
         try {
-            if (nodes.size() == 1) {
-                starter().startWithoutWaiting(List.copyOf(nodes));
-                requests.electLeaders(nodes.get(0));
-                starter().awaitReady(List.copyOf(nodes));
-            } else {
-                starter().startAndAwaitReady(List.copyOf(nodes));
-            }
+            starter().startAndAwaitReady(List.copyOf(nodes));
             requests.awaitHealthy();
         } catch (UserError e) {
             // The log files are about to be deleted. The message already has the log of a node that has exited.

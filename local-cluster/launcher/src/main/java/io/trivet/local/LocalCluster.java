@@ -94,7 +94,7 @@ public final class LocalCluster {
 
     private JsonObject settings(NodeSpec node) {
         JsonObject settings = spec.settings(node).mergeIn(security.settings(node));
-        if (!node.isWorker()) {
+        if (node.runsController()) {
             settings.mergeIn(faultServer.controllerSettings()).put("CONSOLE_COMMAND", consoleCommand);
         }
         postgresOf(node.name()).ifPresent(postgres -> putAccess(settings, postgres.access()));

@@ -54,7 +54,9 @@ record NodeCommandLine(
         command.add(HEAP);
         command.addAll(jvmOptions());
         command.addAll(List.of("-cp", classPath, NodeMain.class.getName()));
-        command.add(node.isWorker() ? workerRole : controllerRole);
+        if (node.role() != NodeSpec.Role.BOTH) {
+            command.add(node.isWorker() ? workerRole : controllerRole);
+        }
         command.addAll(List.of("--config=" + settingsFile, "--event-loops=" + eventLoops(settings)));
         return command;
     }

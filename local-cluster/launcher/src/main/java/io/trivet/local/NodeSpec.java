@@ -10,7 +10,8 @@ import java.util.List;
 record NodeSpec(Role role, int number, int httpPort, boolean https) {
     enum Role {
         CONTROLLER,
-        WORKER
+        WORKER,
+        BOTH
     }
 
     // With the default HTTP ports, both offsets stay below the operating system's ephemeral port range.
@@ -30,7 +31,11 @@ record NodeSpec(Role role, int number, int httpPort, boolean https) {
     }
 
     boolean isWorker() {
-        return role == Role.WORKER;
+        return role != Role.CONTROLLER;
+    }
+
+    boolean runsController() {
+        return role != Role.WORKER;
     }
 
     int clusterPort() {
@@ -50,8 +55,8 @@ record NodeSpec(Role role, int number, int httpPort, boolean https) {
     }
 
     /** Returns false for an unknown setting, so that the node reports it. */
-    static boolean isOnlyForOtherRole(String setting, boolean isWorker) {
-        return isKnown(setting, !isWorker) && !isKnown(setting, isWorker);
+    boolean isOnlyForOtherRole(String setting) {
+        return role != Role.BOTH && isKnown(setting, !isWorker()) && !isKnown(setting, isWorker());
     }
 
     private static boolean isKnown(String setting, boolean byWorker) {

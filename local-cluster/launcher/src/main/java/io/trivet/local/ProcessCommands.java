@@ -85,7 +85,7 @@ final class ProcessCommands {
             // Raise the replica count only while all controllers are stopped. A controller that kept the old count
             // would delete the new replicas once it became active.
             boolean raiseReplicas = context.cluster().nodes().stream()
-                    .noneMatch(node -> !node.spec().isWorker() && node.isRunning());
+                    .noneMatch(node -> node.spec().runsController() && node.isRunning());
             ClusterSpec saved = directory.readSpec();
             LocalCluster cluster =
                     context.cluster((raiseReplicas ? saved.withRaisedReplicas() : saved).withoutRemoved());

@@ -7,7 +7,6 @@ import io.trivet.api.TrivetException;
 import io.trivet.client.Batch;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
-import io.vertx.core.json.JsonObject;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -32,15 +31,6 @@ final class TestKitRequests implements AutoCloseable {
         this.nodes = nodes;
         this.token = token;
         this.cancellation = cancellation;
-    }
-
-    /** A list makes every partition elect its leader at once. An idle partition would wait for two seconds. */
-    void electLeaders(NodeProcess onlyNode) {
-        await(
-                onlyNode.name() + " does not serve requests",
-                () -> onlyNode.isRunning()
-                        ? onlyNode.probe("/v1/kv?limit=1&timeout=200ms", token)
-                        : Optional.of(new JsonObject()));
     }
 
     /** Waits until every node sees all workers up and all partitions available. */

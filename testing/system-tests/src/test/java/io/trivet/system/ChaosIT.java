@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks linearizability on a real cluster under random faults. */
 class ChaosIT {
-    private static final int CONTROLLERS = 2;
-    private static final int WORKERS = 4;
+    private static final boolean BOTH_ROLES = Boolean.getBoolean("bothRoles");
+    private static final int CONTROLLERS = BOTH_ROLES ? 0 : 2;
+    private static final int WORKERS = BOTH_ROLES ? 3 : 4;
     private static final Path LOGS = Path.of("target", "chaos-logs");
     private static final Path JAR = TestRun.INSTALLATION.resolve("lib/trivet.jar");
     private static final Path PATCHED_CLASSES = Path.of("target/patches");

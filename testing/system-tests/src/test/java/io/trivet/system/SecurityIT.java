@@ -62,7 +62,7 @@ class SecurityIT {
 
     @BeforeEach
     void open() throws IOException {
-        fixture = new ClusterFixture(1, 3, Path.of("target", "security-logs"));
+        fixture = new ClusterFixture(Boolean.getBoolean("bothRoles") ? 0 : 1, 3, Path.of("target", "security-logs"));
         data = fixture.cluster().data();
         nodes = SecuredNode.allOf(fixture.cluster());
         JsonObject settings = JsonObject.of("AUDIT_FILE", SecuredNode.AUDIT_FILE, "REQUEST_TIMEOUT", "30s");
@@ -91,7 +91,7 @@ class SecurityIT {
             renewCertificates();
             rotateToken(token);
             assertEquals(joins, metricOfEachNode("cluster_joins_total"), "a node had to join the cluster again");
-            restart(nodes.get(3));
+            restart(nodes.get(nodes.size() - 1));
 
             fixture.cluster().nodes().forEach(load::stop);
             load.awaitReportedBy("the watch", watch::versions);

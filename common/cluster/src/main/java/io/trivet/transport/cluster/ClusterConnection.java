@@ -2,6 +2,7 @@ package io.trivet.transport.cluster;
 
 import io.trivet.memory.MemoryBudget;
 import io.trivet.tls.ReloadingTls;
+import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.rpc.ClusterTransport;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,6 +26,8 @@ public final class ClusterConnection implements ClusterTransport {
     private final ClusterSession.Environment environment;
     private final SessionSupervisor supervisor;
     private final Promise<Optional<ClusterTls>> tls = Promise.promise();
+    private final Listener listener;
+    private volatile Optional<LoneSession> lone = Optional.empty();
     private boolean loadStarted;
     private boolean started;
 
@@ -42,6 +45,7 @@ public final class ClusterConnection implements ClusterTransport {
                 freezeDetector,
                 new Counters(),
                 listener::onNodeExited);
+        this.listener = listener;
         this.supervisor = new SessionSupervisor(environment, listener);
     }
 
@@ -88,6 +92,12 @@ public final class ClusterConnection implements ClusterTransport {
     public synchronized Future<Void> start(Vertx local) {
         checkNotStarted();
         started = true;
+        if (environment.settings().isAlone()) {
+            String id = SessionId.ofNewProcess().toString();
+            lone = Optional.of(new LoneSession(environment.node(), id, environment.routes()));
+            listener.onSessionStarted(id);
+            return Future.succeededFuture();
+        }
         Context context = local.getOrCreateContext();
         loadCertificates(local);
         return completeOn(
@@ -98,7 +108,7 @@ public final class ClusterConnection implements ClusterTransport {
     /** Leaves the cluster permanently. */
     public synchronized Future<Void> stop(Vertx local) {
         withCertificates(ReloadingTls::close);
-        if (!started) {
+        if (!started || lone.isPresent()) {
             return Future.succeededFuture();
         }
         return completeOn(
@@ -128,6 +138,9 @@ public final class ClusterConnection implements ClusterTransport {
 
     @Override
     public boolean send(String address, Buffer batch, Runnable onWritten) {
+        if (lone.isPresent()) {
+            return lone.get().send(address, batch, onWritten);
+        }
         return supervisor
                 .session()
                 .filter(session -> session.send(address, batch, onWritten))
@@ -136,6 +149,7 @@ public final class ClusterConnection implements ClusterTransport {
 
     @Override
     public void publish(String topic, Buffer body) {
+        lone.ifPresent(session -> session.publish(topic, body));
         supervisor.session().ifPresent(session -> session.publish(topic, body));
     }
 
@@ -154,12 +168,12 @@ public final class ClusterConnection implements ClusterTransport {
 
     /** Returns the id of the current session, or empty between sessions. */
     public Optional<String> session() {
-        return supervisor.session().map(ClusterSession::id);
+        return supervisor.session().map(ClusterSession::id).or(() -> lone.map(LoneSession::id));
     }
 
     /** Returns the address at which other nodes reach an endpoint, or empty between sessions. */
     public Optional<String> address(String endpoint) {
-        return supervisor.session().map(session -> session.address(endpoint));
+        return session().map(id -> EventBusAddresses.remote(environment.node(), id, endpoint));
     }
 
     /** The number of Hazelcast members, including this node. It lags seconds behind the heartbeats. */

@@ -17,6 +17,8 @@ public record ClusterSettings(
         int busPort,
         Duration evictAfter,
         ClusterTlsSettings tls) {
+    private static final int NO_PORT = -1;
+
     private static final SettingType<Duration> EVICTION = SettingType.DURATION.where(
             time -> time.toSeconds() >= 5 && time.toSeconds() <= 60 && time.toMillisPart() == 0,
             "a duration from 5s to 60s, in whole seconds");
@@ -29,7 +31,12 @@ public record ClusterSettings(
             "127.0.0.1",
             "The address at which this node listens for other nodes. It is also announced to them.");
     private static final Setting<Integer> CLUSTER_PORT = Setting.of(
-            "CLUSTER_PORT", SettingType.PORT, "5701", "The port on which nodes find each other (Hazelcast).");
+            "CLUSTER_PORT",
+            new SettingType<>(
+                    SettingType.PORT.allowedValues() + ", or off",
+                    text -> text.equals("off") ? NO_PORT : SettingType.PORT.parse(text)),
+            "5701",
+            "The port on which nodes find each other (Hazelcast). With `off`, the node stays alone, as with `--dev`.");
     private static final Setting<List<HostPort>> SEED_NODES = Setting.of(
             "SEED_NODES",
             SettingType.listOf(SettingType.HOST_PORT),
@@ -73,6 +80,11 @@ public record ClusterSettings(
 
     public ClusterSettings {
         seedNodes = List.copyOf(seedNodes);
+    }
+
+    /** Whether this node opens no cluster ports, and contacts no other node. */
+    public boolean isAlone() {
+        return port == NO_PORT;
     }
 
     public static ClusterSettings read(Configuration configuration) {

@@ -54,7 +54,7 @@ public final class ChaosFaultGenerator {
     /** Returns a fault of a single node, database or network link. */
     public ChaosFault next() {
         int draw = random.nextInt(100);
-        if (draw < 20) {
+        if (draw < 20 && !cluster.controllers().isEmpty()) {
             return controller(pick(CONTROLLER));
         }
         if (draw < 45 && networkFaults.isPresent()) {
@@ -74,7 +74,8 @@ public final class ChaosFaultGenerator {
         return switch (random.nextInt(5)) {
             case 0 -> everything();
             case 1 -> databases();
-            case 2 -> drain.next(random);
+            // Three workers have no place for the replicas of a drained worker.
+            case 2 -> cluster.workersWithData().size() > 3 ? drain.next(random) : everything();
             default -> membership.map(change -> change.next(random)).orElseGet(this::databases);
         };
     }

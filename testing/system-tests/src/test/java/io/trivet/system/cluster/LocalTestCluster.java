@@ -323,7 +323,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
         for (int i = 0; i < PORT_ATTEMPTS; i++) {
             int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT);
             if (PORT_OFFSETS.stream()
-                    .flatMapToInt(offset -> IntStream.range(0, controllers)
+                    .flatMapToInt(offset -> IntStream.range(0, Math.max(1, controllers))
                             .map(each -> port + offset + each * CONTROLLER_PORT_STEP)
                             .flatMap(from -> IntStream.rangeClosed(from, from + MAX_WORKERS)))
                     .allMatch(LocalPorts::isFree)) {
