@@ -31,7 +31,6 @@
   <!-- docs/explanation/architecture.md says what each module is for. -->
   <modules>
     <module>common</module>
-    <module>local-cluster/postgres</module>
     <module>worker-verticle</module>
     <module>controller-verticle</module>
     <module>client/api</module>

@@ -168,7 +168,7 @@
             <configuration>
               <target>
                 <copy todir="${release.directory}/maven/io/trivet">
-                  <fileset dir="../.." includes="client/*/target/* integrations/*/target/* local-cluster/postgres/target/*"/>
+                  <fileset dir="../.." includes="client/*/target/* integrations/*/target/* common/postgres/target/*"/>
                   <regexpmapper handledirsep="true" to="\2/${project.version}/\1"
                                 from="/((trivet-[^/]+)-${project.version}(\.pom|(-sources|-javadoc)?\.jar))$"/>
                 </copy>
