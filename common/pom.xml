@@ -18,6 +18,7 @@
     <module>core-protocol</module>
     <module>runtime</module>
     <module>certificates</module>
+    <module>postgres</module>
     <module>security</module>
     <module>cluster</module>
     <module>http-api</module>

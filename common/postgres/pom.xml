@@ -12,7 +12,7 @@
 
   <artifactId>trivet-postgres</artifactId>
   <name>Trivet embedded PostgreSQL</name>
-  <description>PostgreSQL servers from Maven artifacts, for local clusters and for tests</description>
+  <description>Runs PostgreSQL servers for workers, local clusters and tests</description>
 
   <properties>
     <!-- The test kit depends on this module. -->

@@ -73,6 +73,13 @@ groups:
           summary: '{{ $labels.node }} cannot use its PostgreSQL.'
           runbook: docs/how-to/monitor.md#trivetdatabasedown
 
+      - alert: TrivetDatabaseCrashing
+        expr: trivet_postgres_recent_crashes >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: 'The PostgreSQL of {{ $labels.node }} keeps crashing.'
+          runbook: docs/how-to/monitor.md#trivetdatabasecrashing
+
       - alert: TrivetDatabaseSlow
         expr: |
           sum by (cluster, namespace, job, node) (rate(trivet_store_commit_seconds_total[5m]))

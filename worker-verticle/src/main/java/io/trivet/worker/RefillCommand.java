@@ -3,14 +3,16 @@ package io.trivet.worker;
 import io.trivet.core.Scheduler;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
+import io.trivet.postgres.OwnPostgres;
 import io.trivet.scheduler.VertxScheduler;
+import io.trivet.server.ControllerRole;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.DatabaseEraser;
 import io.trivet.worker.store.PostgresLogin;
+import io.trivet.worker.store.SavedMap;
 import io.trivet.worker.store.StoreContext;
-import io.trivet.worker.store.StoreException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,13 +21,12 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -41,15 +42,18 @@ import picocli.CommandLine.Spec;
         description = {
             "Empties the database of a stopped worker. At its next start, the worker joins as a new worker, and the"
                     + " other workers refill it.",
-            "%nUse it after the database was restored or has failed over. Run it where the worker runs, with the"
-                    + " worker's settings. It refuses unless the other workers have a quorum for every partition."
+            "%nUse it after the database was restored, has failed over or is damaged. Run it where the worker runs,"
+                    + " with the worker's settings. It refuses unless the other workers have a quorum for every"
+                    + " partition.",
+            "%nIn DATA_DIR, the old database is kept under another name. The new database uses the newest"
+                    + " installed PostgreSQL, so this command also upgrades to a new major version."
         },
         sortOptions = false,
         footer = {
             "%nExamples:",
-            "  sudo trivet refill --config /etc/trivet/worker.json",
+            "  sudo trivet refill --config /etc/trivet/node.json --unit trivet",
             "  docker compose exec w1 /trivet/run refill",
-            "%nExit codes: 0 emptied, 1 refused or failed, 2 wrong usage, 3 wrong release."
+            "%nExit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 wrong release."
         })
 public final class RefillCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 100;
@@ -72,6 +76,12 @@ public final class RefillCommand implements Callable<Integer> {
             description = "The worker's JSON file. Variables such as TRIVET_NAME override its settings.")
     private Path settingsFile;
 
+    @Option(
+            names = "--unit",
+            paramLabel = "NAME",
+            description = "Stops this systemd unit first, starts it again, and waits until the refill is complete.")
+    private String unit;
+
     @Option(names = "--yes", description = "Does not ask for confirmation.")
     private boolean confirmed;
 
@@ -81,6 +91,9 @@ public final class RefillCommand implements Callable<Integer> {
             description = "Shows this help.")
     private boolean help;
 
+    private WorkerSettings settings;
+    private StoreContext store;
+    private Optional<SavedMap> saved = Optional.empty();
     private Context loop;
     private Scheduler scheduler;
     private ClusterMembership membership;
@@ -91,45 +104,119 @@ public final class RefillCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        WorkerSettings settings = readSettings();
+    public Integer call() throws IOException, InterruptedException {
+        settings = readSettings();
         String name = settings.server().name();
-        DatabaseEraser database;
+        boolean stoppedUnit = false;
         try {
-            database = prepare(settings);
-        } catch (IOException | RuntimeException refusal) {
-            return fail("Nothing was deleted. Cannot refill " + name + ": " + WorkerExit.messageOf(refusal));
-        }
-        try {
-            onLoop(database::erase);
-        } catch (StoreException failure) {
+            connect();
+            stoppedUnit = unit != null && stopUnit();
+            settings.postgres().dataDir().ifPresentOrElse(this::setAside, this::erase);
+        } catch (EraseFailedException failure) {
             return fail("The database of " + name + " may not be empty yet: " + failure.getMessage()
                     + ". Run this command again");
+        } catch (IOException | RuntimeException refusal) {
+            int code = fail("Nothing was deleted. Cannot refill " + name + ": " + WorkerExit.messageOf(refusal));
+            if (stoppedUnit) {
+                startUnit();
+            }
+            return code;
         }
-        print("Emptied the database. Now start " + name + ", and the other workers refill it."
-                + " 'trivet status' shows the progress.");
+        if (unit == null) {
+            print("Now start " + name + ", and the other workers refill it. 'trivet status' shows the progress.");
+            return 0;
+        }
+        if (!startUnit() || !new RefillProgress(this::readSavedMap, this::print).await()) {
+            return fail("The refill of " + name + " has stalled. Do not refill another worker. Run 'trivet doctor'");
+        }
+        print("The refill of " + name + " is complete.");
         return 0;
     }
 
-    private DatabaseEraser prepare(WorkerSettings settings) throws IOException {
+    private void connect() {
         PostgresLogin login = new PostgresLogin(settings.postgres());
         Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
         loop = vertx.getOrCreateContext();
-        DatabaseEraser database = onLoop(() -> {
-            scheduler = VertxScheduler.forCurrentEventLoop(vertx);
-            return DatabaseEraser.open(new StoreContext(vertx, login, settings.store(), scheduler));
-        });
-        print("Checking that the other workers have all keys.");
-        onLoop(() -> observeCluster(settings, database).compose(joined -> awaitQuorum(settings, database)));
-        if (!confirmed) {
-            confirm(settings, login.get());
-            // A worker may have failed while the question was open.
-            onLoop(() -> awaitQuorum(settings, database));
-        }
-        return database;
+        scheduler = onLoop(() -> Future.succeededFuture(VertxScheduler.forCurrentEventLoop(vertx)));
+        store = new StoreContext(vertx, login, settings.store(), scheduler);
     }
 
-    private Future<Void> observeCluster(WorkerSettings settings, DatabaseEraser database) {
+    private Optional<SavedMap> readSavedMap() {
+        return Optional.ofNullable(onLoop(() -> SavedMap.read(store).otherwiseEmpty()));
+    }
+
+    /** Returns whether the unit was running. */
+    private boolean stopUnit() throws IOException, InterruptedException {
+        saved = readSavedMap();
+        boolean running = systemctl("is-active");
+        if (running
+                && saved.flatMap(SavedMap::map)
+                        .filter(map -> map.replicationFactor() == 1)
+                        .isPresent()) {
+            throw new IllegalStateException(RefillQuorumCheck.ONE_REPLICA);
+        }
+        print("Stopping " + unit + ".");
+        if (!systemctl("stop")) {
+            throw new IllegalStateException("the unit did not stop. Check --unit, and run this command as root");
+        }
+        return running;
+    }
+
+    private boolean startUnit() throws IOException, InterruptedException {
+        // The worker needs its cluster ports back.
+        onLoop(() -> membership == null
+                ? Future.succeededFuture()
+                : membership.leave().otherwiseEmpty());
+        print("Starting " + unit + ".");
+        return systemctl("start");
+    }
+
+    /** The unit's own time limits end the wait. */
+    private boolean systemctl(String action) throws IOException, InterruptedException {
+        return new ProcessBuilder("systemctl", "--quiet", action, "--", unit)
+                        .inheritIO()
+                        .start()
+                        .waitFor()
+                == 0;
+    }
+
+    /** Does not open the database, which may be damaged, or of a version that is no longer installed. */
+    private void setAside(Path dataDir) {
+        if (!Files.isDirectory(OwnPostgres.home(dataDir))) {
+            throw new IllegalStateException(dataDir + " has no database, or you may not read it. If the settings are"
+                    + " right, start the worker, and the other workers will fill it");
+        }
+        try (OwnPostgres postgres = OwnPostgres.lock(dataDir)) {
+            checkAndConfirm("gives the worker an empty database in " + dataDir);
+            print("Kept the old database in " + postgres.setAside() + ". Delete it after the refill.");
+        }
+    }
+
+    private void erase() {
+        DatabaseEraser database = onLoop(() -> DatabaseEraser.open(store));
+        saved = Optional.of(database.saved());
+        PgConnectOptions server = store.server().get();
+        checkAndConfirm("deletes all keys in the schema '%s' of %s:%d/%s"
+                .formatted(
+                        settings.store().database().schema(),
+                        server.getHost(),
+                        server.getPort(),
+                        server.getDatabase()));
+        onLoop(() -> database.erase().recover(cause -> Future.failedFuture(new EraseFailedException(cause))));
+        print("Emptied the database.");
+    }
+
+    private void checkAndConfirm(String effect) {
+        print("Checking that the other workers have all keys.");
+        onLoop(() -> observeCluster().compose(joined -> awaitQuorum()));
+        if (!confirmed) {
+            confirm(effect);
+            // A worker may have failed while the question was open.
+            onLoop(this::awaitQuorum);
+        }
+    }
+
+    private Future<Void> observeCluster() {
         membership = new ClusterMembership(
                 loop.owner(),
                 scheduler,
@@ -139,18 +226,19 @@ public final class RefillCommand implements Callable<Integer> {
         membership.openEndpoint(
                 () -> MessageBatch.SenderState.NONE, (from, request) -> Future.failedFuture("this is not a node"));
         // The saved map makes the membership ignore the workers of any other cluster.
-        database.map().ifPresent(membership.maps()::offer);
+        saved.flatMap(SavedMap::map).ifPresent(membership.maps()::offer);
         return membership.checkPorts().compose(free -> membership.observe());
     }
 
-    private Future<Void> awaitQuorum(WorkerSettings settings, DatabaseEraser database) {
+    private Future<Void> awaitQuorum() {
         long limit = settings.server().cluster().evictAfter().toMillis() + HEAR_ALL_MILLIS;
-        return Future.future(result -> poll(database, scheduler.nowMillis() + limit, result));
+        return Future.future(result -> poll(scheduler.nowMillis() + limit, result));
     }
 
-    private void poll(DatabaseEraser database, long deadline, Promise<Void> result) {
+    private void poll(long deadline, Promise<Void> result) {
         RefillQuorumCheck check = new RefillQuorumCheck(
-                database.identity(),
+                worker -> saved.map(own -> own.identity().equals(worker.identity()))
+                        .orElse(worker.name().equals(settings.server().name())),
                 membership.maps().newest(),
                 membership.nodeList().liveNodes());
         Optional<String> objection = check.objection();
@@ -162,21 +250,16 @@ public final class RefillCommand implements Callable<Integer> {
             int otherNodes = membership.connection().memberCount() - 1;
             boolean hearsAll = otherNodes > 0 && check.live().size() >= otherNodes;
             long next = hearsAll ? Math.min(deadline, scheduler.nowMillis() + FETCH_MAP_MILLIS) : deadline;
-            scheduler.schedule(POLL_MILLIS, () -> poll(database, next, result));
+            scheduler.schedule(POLL_MILLIS, () -> poll(next, result));
         }
     }
 
-    private void confirm(WorkerSettings settings, PgConnectOptions server) throws IOException {
+    private void confirm(String effect) {
         String name = settings.server().name();
-        print("They have a quorum for every partition. This deletes all keys in the schema '%s' of %s:%d/%s."
-                .formatted(
-                        settings.store().database().schema(),
-                        server.getHost(),
-                        server.getPort(),
-                        server.getDatabase()));
+        print("They have a quorum for every partition. This " + effect + ".");
         print("Type " + name + " to continue:");
-        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-        if (answer == null || !answer.strip().equals(name)) {
+        Scanner input = new Scanner(System.in, StandardCharsets.UTF_8);
+        if (!input.hasNextLine() || !input.nextLine().strip().equals(name)) {
             throw new IllegalStateException("you did not confirm. Type the worker's name, or pass --yes");
         }
     }
@@ -191,7 +274,9 @@ public final class RefillCommand implements Callable<Integer> {
     private WorkerSettings readSettings() {
         try {
             JsonObject json = settingsFile == null ? new JsonObject() : new JsonObject(Files.readString(settingsFile));
-            return WorkerSettings.read(Configuration.read(json, System.getenv(), WorkerSettings.GROUPS));
+            boolean bothRoles = json.containsKey("MAP_VOTERS") || System.getenv("TRIVET_MAP_VOTERS") != null;
+            WorkerVerticle node = bothRoles ? new WorkerVerticle(ControllerRole.Provider.load()) : new WorkerVerticle();
+            return WorkerSettings.read(Configuration.read(json, System.getenv(), node.settingGroups()));
         } catch (IOException e) {
             throw wrongUsage("Cannot read " + settingsFile + " (" + e + ").");
         } catch (DecodeException e) {
@@ -213,5 +298,12 @@ public final class RefillCommand implements Callable<Integer> {
     private int fail(String message) {
         spec.commandLine().getErr().println(message.endsWith(".") ? message : message + ".");
         return 1;
+    }
+
+    /** The outcome of the erasure is unknown. */
+    private static final class EraseFailedException extends RuntimeException {
+        EraseFailedException(Throwable cause) {
+            super(cause.getMessage(), cause);
+        }
     }
 }

@@ -8,7 +8,7 @@ import io.trivet.membership.NodeInfo;
 import io.trivet.transport.message.Heartbeat;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -16,10 +16,13 @@ import java.util.stream.IntStream;
  * Decides whether a worker's database may be emptied. That is safe if the other workers have a quorum for every
  * partition and for the cluster map, because every quorum knows all confirmed writes.
  *
- * @param identity the database to empty
+ * @param isOwn recognizes the worker whose database is to be emptied
  * @param live the nodes that send heartbeats
  */
-record RefillQuorumCheck(UUID identity, Optional<ClusterMap> newestMap, List<NodeInfo> live) {
+record RefillQuorumCheck(Predicate<WorkerInfo> isOwn, Optional<ClusterMap> newestMap, List<NodeInfo> live) {
+
+    static final String ONE_REPLICA =
+            "A cluster with one replica cannot refill a worker. Use 'trivet backup' and 'trivet restore' there";
 
     /** Returns the reason against emptying the database, if there is one. */
     Optional<String> objection() {
@@ -28,7 +31,7 @@ record RefillQuorumCheck(UUID identity, Optional<ClusterMap> newestMap, List<Nod
                 map -> live.stream().allMatch(node -> node.heartbeat().mapVersion() <= map.version()));
         if (live.isEmpty() || current.isEmpty()) {
             return Optional.of("the cluster does not answer, so this database may hold the only replica of some keys."
-                    + " Start the other workers, and check SEED_NODES");
+                    + " Start the other workers, and check SEED_NODES. " + ONE_REPLICA);
         }
         ClusterMap map = current.get();
         WorkerSet serving = WorkerSet.of(live.stream()
@@ -36,7 +39,7 @@ record RefillQuorumCheck(UUID identity, Optional<ClusterMap> newestMap, List<Nod
                 .filter(heartbeat -> heartbeat.store().status() == Heartbeat.Status.HEALTHY)
                 .flatMapToInt(heartbeat -> heartbeat.node().number().stream())
                 .toArray());
-        if (map.worker(identity).filter(own -> serving.contains(own.number())).isPresent()) {
+        if (map.workers().stream().filter(isOwn).anyMatch(own -> serving.contains(own.number()))) {
             return Optional.of("the worker is still serving, from another copy of this database. Stop it first");
         }
         boolean complete = IntStream.range(
@@ -46,6 +49,9 @@ record RefillQuorumCheck(UUID identity, Optional<ClusterMap> newestMap, List<Nod
     }
 
     private static String explainMissingQuorum(ClusterMap map, WorkerSet serving) {
+        if (map.replicationFactor() == 1) {
+            return ONE_REPLICA;
+        }
         WorkerSet missing = map.workersWithReplicas().minus(serving);
         String names = map.workers().stream()
                 .filter(worker -> missing.contains(worker.number()))

@@ -3,6 +3,7 @@ package io.trivet.worker;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ProcessExit;
+import io.trivet.server.NodeMain;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.worker.store.StoreException;
@@ -22,6 +23,10 @@ public record WorkerExit(ProcessExit process) {
 
     void fatalError(Throwable cause) {
         process.exit(ProcessExit.NEEDS_OPERATOR, messageOf(cause));
+    }
+
+    void startFailed(Throwable cause) {
+        process.exit(NodeMain.EXIT_START_FAILED, messageOf(cause));
     }
 
     void joinFailed(Throwable cause) {

@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Open the HTTP port, so that a port conflict shows immediately.
+ *   <li>With {@code DATA_DIR}, start the {@link PostgresSupervisor}.
  *   <li>Open the {@link WorkerDatabase}, which records the start and loads the saved state.
  *   <li>Deploy the lanes and join the cluster.
  *   <li>Pass the {@link LineageCollector}, once the cluster map lists this worker.
@@ -63,6 +64,7 @@ final class WorkerServer implements NodeServer, LineageSource {
     private final GatewayServer gateway;
     private final LaneGroup lanes;
     private final Optional<ControllerRole> controller;
+    private final Optional<PostgresSupervisor> ownPostgres;
     private Optional<PostgresLogin> login = Optional.empty();
     private Optional<WorkerDatabase> database = Optional.empty();
     private volatile Optional<WorkerState> workerState = Optional.empty();
@@ -89,11 +91,13 @@ final class WorkerServer implements NodeServer, LineageSource {
                 vertx, settings.server(), membership, settings.lanes(), this, this::execute, this::prepareShutdown);
         this.controller = controller.map(factory -> factory.create(membership, gateway));
         this.lanes = new LaneGroup(settings, membership, gateway, this::storeContext, exit::storeFailed);
+        this.ownPostgres = settings.postgres()
+                .dataDir()
+                .map(dataDir -> new PostgresSupervisor(dataDir, settings, gateway.metrics()));
         gateway.health().addReadinessCheck("postgres", this::storeProblem);
         gateway.doctor().includePostgres(this::postgresFacts);
         membership.onHeartbeat((node, heartbeat) -> gateway.doctor().warnIfServerIsShared(node));
         WorkerMetrics.registerStoreUp(gateway.metrics(), () -> workerState);
-        settings.postgresDisk().ifPresent(directory -> DiskMetrics.start(vertx, gateway.metrics(), directory));
     }
 
     @Override
@@ -109,11 +113,25 @@ final class WorkerServer implements NodeServer, LineageSource {
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
     @Override
     public Future<Void> start() {
-        return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> openDatabase());
+        return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> startPostgres());
+    }
+
+    private void startPostgres() {
+        ownPostgres
+                .map(PostgresSupervisor::start)
+                .orElseGet(Future::succeededFuture)
+                .onFailure(exit::startFailed)
+                .onSuccess(running -> {
+                    settings.postgresDisk().ifPresent(disk -> DiskMetrics.start(vertx, gateway.metrics(), disk));
+                    openDatabase();
+                });
     }
 
     private Future<PostgresLogin> loadLogin() {
-        return vertx.executeBlocking(() -> new PostgresLogin(settings.postgres()))
+        return vertx.executeBlocking(() -> {
+                    ownPostgres.ifPresent(PostgresSupervisor::checkBinaries);
+                    return new PostgresLogin(settings.postgres());
+                })
                 .map(loaded -> {
                     loaded.watch(vertx);
                     loaded.registerMetrics(gateway.metrics());
@@ -157,7 +175,8 @@ final class WorkerServer implements NodeServer, LineageSource {
             return;
         }
         database = Optional.of(opened);
-        WorkerState state = new WorkerState(opened.startState());
+        WorkerState state =
+                new WorkerState(opened.startState(), () -> ownPostgres.flatMap(PostgresSupervisor::problem));
         workerState = Optional.of(state);
         opened.startState().map().ifPresent(membership.maps()::offer);
         membership.onHeartbeat(
@@ -345,6 +364,7 @@ final class WorkerServer implements NodeServer, LineageSource {
         controller.ifPresent(ControllerRole::stop);
         return gateway.close()
                 .eventually(membership::leave)
-                .eventually(() -> database.map(WorkerDatabase::close).orElse(Future.succeededFuture()));
+                .eventually(() -> database.map(WorkerDatabase::close).orElse(Future.succeededFuture()))
+                .eventually(() -> ownPostgres.map(PostgresSupervisor::stop).orElse(Future.succeededFuture()));
     }
 }

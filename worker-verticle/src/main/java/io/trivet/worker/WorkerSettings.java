@@ -61,12 +61,13 @@ record WorkerSettings(
             SettingType.BOOLEAN,
             "false",
             "Accepts a server with `fsync`, `full_page_writes` or `synchronous_commit` off, or with"
-                    + " `zero_damaged_pages` on. Such a server can lose confirmed writes. Use it only for tests.");
+                    + " `zero_damaged_pages` on. Such a server can lose confirmed writes. Use it only for tests."
+                    + " With `DATA_DIR`, it turns `fsync` off.");
     private static final Setting<Optional<Path>> POSTGRES_DISK = Setting.optional(
             "POSTGRES_DISK",
             SettingType.PATH,
             "A directory on the disk that holds PostgreSQL's data, such as `/var/lib/postgresql`. If set, the worker's"
-                    + " metrics show how full that disk is. The worker does not read the directory.");
+                    + " metrics show how full that disk is. The default is `DATA_DIR`.");
     private static final Setting<Integer> STORAGE_THREADS = Setting.of(
             "STORAGE_THREADS",
             SettingType.integer(1, 64),
@@ -141,9 +142,10 @@ record WorkerSettings(
     static WorkerSettings read(Configuration configuration) {
         long logBytes = Runtime.getRuntime().maxMemory() / LOG_HEAP_DIVISOR / configuration.get(STORAGE_THREADS);
         StoreSettings store = StoreSettings.DEFAULT.withLog(StoreSettings.Log.within(logBytes));
+        PostgresSettings postgres = new PostgresSettings(configuration);
         return new WorkerSettings(
                 ServerSettings.read(configuration),
-                new PostgresSettings(configuration),
+                postgres,
                 store.withDatabase(new StoreSettings.Database(
                         configuration.get(POSTGRES_SCHEMA),
                         configuration.get(POSTGRES_LOSSLESS_FAILOVER),
@@ -158,7 +160,7 @@ record WorkerSettings(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
-                configuration.get(POSTGRES_DISK));
+                configuration.get(POSTGRES_DISK).or(postgres::dataDir));
     }
 
     private static ConsensusSettings consensus(Configuration configuration) {

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,13 +30,16 @@ final class WorkerState {
     private static final String LEAVING = "the worker is shutting down";
 
     private final WorkerDatabase.StartState start;
+    private final Supplier<Optional<String>> serverProblem;
     private final CommitCounter commitCounter;
     private final Map<UUID, DatabaseLineage> seenLineages;
     private final List<LaneStatus> laneStatuses;
     private volatile WorkerDatabase.Size size = new WorkerDatabase.Size(0, 0);
     private volatile boolean leaving;
 
-    WorkerState(WorkerDatabase.StartState start) {
+    /** @param serverProblem explains a failed store better than a lane can, if the worker runs PostgreSQL itself */
+    WorkerState(WorkerDatabase.StartState start, Supplier<Optional<String>> serverProblem) {
+        this.serverProblem = serverProblem;
         this.start = start;
         this.commitCounter = new CommitCounter(start.lineage(), start.laneCommits());
         this.seenLineages = new ConcurrentHashMap<>(start.seenLineages());
@@ -138,7 +142,12 @@ final class WorkerState {
                 .orElse(0);
         return leaving && worst.storeStatus() == Status.HEALTHY
                 ? new StoreReport(Status.LEAVING, LEAVING, micros, size.rows(), size.bytes())
-                : new StoreReport(worst.storeStatus(), worst.problem(), micros, size.rows(), size.bytes());
+                : new StoreReport(
+                        worst.storeStatus(),
+                        serverProblem.get().orElse(worst.problem()),
+                        micros,
+                        size.rows(),
+                        size.bytes());
     }
 
     boolean isStoreUsable() {

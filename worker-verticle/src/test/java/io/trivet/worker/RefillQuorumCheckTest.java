@@ -30,7 +30,7 @@ final class RefillQuorumCheckTest {
 
     private Optional<String> objection(ClusterMap newest) {
         return new RefillQuorumCheck(
-                        MembershipSamples.identity(1),
+                        worker -> worker.number() == 1,
                         Optional.of(newest),
                         here.nodeList().liveNodes())
                 .objection();

@@ -25,7 +25,8 @@ final class WorkerStateTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
 
     private final WorkerState workerState = new WorkerState(
-            new WorkerDatabase.StartState(OWN, List.of(60L, 40L), Optional.empty(), Map.of(OTHER.identity(), OTHER)));
+            new WorkerDatabase.StartState(OWN, List.of(60L, 40L), Optional.empty(), Map.of(OTHER.identity(), OTHER)),
+            Optional::empty);
 
     private static LaneStatus report(Status state, String reason, int partition, Map<UUID, DatabaseLineage> seen) {
         PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 10L * partition, 0, 0, 0, 0);

@@ -30,6 +30,16 @@ public interface ControllerRole extends AdminCommandHandler {
 
     /** Lets the worker's module use the controller's module without depending on it. */
     interface Provider {
+        String VERTICLE = "io.trivet.controller.ControllerVerticle";
+
+        static Provider load() {
+            try {
+                return (Provider) Class.forName(VERTICLE).getConstructor().newInstance();
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Cannot create the controller", e);
+            }
+        }
+
         List<SettingGroup> settingGroups();
 
         Factory controllerFactory(Vertx vertx, Configuration configuration);

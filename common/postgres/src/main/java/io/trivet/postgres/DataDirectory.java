@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** The files of one server: its database, settings, log and passwords. */
 record DataDirectory(Path home) {
@@ -77,18 +78,18 @@ record DataDirectory(Path home) {
         user.takeOwnership(home);
     }
 
-    /** Returns the binaries that match the database's version, or the default ones if no database exists yet. */
-    PostgresBinaries binaries() throws IOException {
+    /** Returns the binaries that match the database's version, or the preferred ones if no database exists yet. */
+    PostgresBinaries binaries(Supplier<PostgresBinaries> preferred) throws IOException {
         Path versionFile = data().resolve("PG_VERSION");
         if (!Files.exists(versionFile)) {
-            return PostgresBinaries.current();
+            return preferred.get();
         }
         int version = Integer.parseInt(Files.readString(versionFile).strip());
         return PostgresBinaries.of(version)
-                .orElseThrow(() -> new PostgresException(
-                        "The database in " + home + " was created by PostgreSQL " + version + ", so PostgreSQL "
-                                + PostgresBinaries.current().version() + " cannot read it. Set "
-                                + PostgresBinaries.HOME_VARIABLE + " to an installation of version " + version + "."));
+                .orElseThrow(() -> new PostgresException("The database in " + home + " was created by PostgreSQL "
+                        + version + ", which is not installed. Nothing was changed. Install that version, or set "
+                        + PostgresBinaries.HOME_VARIABLE + " to it. To move a worker to another version, see"
+                        + " 'trivet refill --help'."));
     }
 
     private void createDatabase(PostgresBinaries binaries, PostgresOsUser user, boolean durable) throws IOException {
@@ -107,7 +108,9 @@ record DataDirectory(Path home) {
         String failure = "Cannot create a database in " + home;
         user.command(binaries.tool("initdb"), "--no-sync", "-D", staging.toString())
                 .with("--username=" + PostgresAccess.SUPERUSER, "--pwfile=" + superuserPasswordFile())
-                .with("--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums")
+                // Only the owner of the files can reach the Unix socket.
+                .with("--auth-host=scram-sha-256", "--auth-local=trust")
+                .with("--encoding=UTF8", "--locale=C", "--data-checksums")
                 .run(failure);
         String statements = "create user %1$s password '%2$s';%ncreate database %1$s owner %1$s;%n"
                 .formatted(PostgresAccess.NAME, Files.readString(passwordFile()));
@@ -145,7 +148,10 @@ record DataDirectory(Path home) {
         StringBuilder text = new StringBuilder("# Do not edit: Trivet overwrites this file at every start.\n");
         settings.forEach((name, value) -> text.append(
                 "%s = '%s'%n".formatted(name, value.replace("\\", "\\\\").replace("'", "''"))));
-        Files.writeString(settingsFile(), text);
+        // A full disk must not prevent a start, which may free old WAL files.
+        if (!Files.exists(settingsFile()) || !Files.readString(settingsFile()).contentEquals(text)) {
+            Files.writeString(settingsFile(), text);
+        }
         user.takeOwnership(settingsFile());
     }
 
@@ -164,21 +170,23 @@ record DataDirectory(Path home) {
     }
 
     /**
-     * Deletes the PID file of a crashed server if another process has reused the PID. PostgreSQL would mistake that
-     * process for a running server. Otherwise the file stays, because PostgreSQL needs it to clean up after the crash.
+     * Deletes the PID file of a crashed server if it is damaged, or if another process has reused the PID. PostgreSQL
+     * would refuse to start. Otherwise the file stays, because PostgreSQL needs it to clean up after the crash.
      */
-    void removePidFileIfPidReused() throws IOException {
+    void removeStaleLocks() throws IOException {
         Optional<ProcessControl> recorded = recordedProcess();
-        if (recorded.isPresent() && ProcessHandle.of(recorded.get().pid()).isPresent()) {
-            Files.delete(pidFile());
+        if (recorded.isEmpty() || ProcessHandle.of(recorded.get().pid()).isPresent()) {
+            Files.deleteIfExists(pidFile());
         }
+        Files.deleteIfExists(home.resolve(".s.PGSQL." + PostgresServer.SOCKET_PORT + ".lock"));
     }
 
     private Optional<ProcessControl> recordedProcess() throws IOException {
         List<String> lines = Files.exists(pidFile()) ? Files.readAllLines(pidFile()) : List.of();
         return lines.stream()
                 .findFirst()
-                .map(pid -> new ProcessControl(Long.parseLong(pid.strip()), data().toString()));
+                .filter(pid -> pid.matches("\\d{1,9}"))
+                .map(pid -> new ProcessControl(Long.parseLong(pid), data().toString()));
     }
 
     private Path pidFile() {

@@ -1,13 +1,16 @@
 package io.trivet.postgres;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tukaani.xz.XZInputStream;
 
@@ -18,23 +21,53 @@ public record PostgresBinaries(Path home) {
     private static final String INSTALL_ADVICE =
             "Install PostgreSQL 14 to 18, and set " + HOME_VARIABLE + " to the parent of its bin directory.";
 
+    /** The directories of Debian's, Red Hat's and Homebrew's packages end in the major version. */
+    private static final List<String> SYSTEM_PREFIXES =
+            List.of("/usr/lib/postgresql/", "/usr/pgsql-", "/opt/homebrew/opt/postgresql@");
+
+    private static final int OLDEST = 14;
+    private static final int HIGHEST_SEARCHED = 40;
+
     /** Returns the installation in POSTGRES_HOME if that variable is set, and the bundled binaries otherwise. */
     public static PostgresBinaries current() {
         return installed().orElseGet(PostgresBinaries::bundled);
     }
 
-    /** Also tries the bundled binaries, because a database may have been created before POSTGRES_HOME was set. */
+    /** Unlike {@link #current}, this prefers the system's newest installation, which gets security updates. */
+    static PostgresBinaries preferringSystem() {
+        return installed().or(() -> ofSystem().findFirst()).orElseGet(PostgresBinaries::bundled);
+    }
+
+    /** Returns any binaries of this major version, but the bundled ones last. */
     static Optional<PostgresBinaries> of(int version) {
-        return installed()
+        return Stream.concat(installed().stream(), ofSystem())
                 .filter(binaries -> binaries.version() == version)
-                .or(() -> Optional.of(bundled()).filter(binaries -> binaries.version() == version));
+                .findFirst()
+                .or(() -> bundledIfAny().filter(binaries -> binaries.version() == version));
+    }
+
+    /** Returns the usable installations, with the newest of the numbered ones first. */
+    private static Stream<PostgresBinaries> ofSystem() {
+        Stream<String> numbered = IntStream.iterate(HIGHEST_SEARCHED, each -> each >= OLDEST, each -> each - 1)
+                .boxed()
+                .flatMap(version -> SYSTEM_PREFIXES.stream().map(prefix -> prefix + version));
+        return Stream.concat(numbered, Stream.of("/usr"))
+                .map(home -> new PostgresBinaries(Path.of(home)))
+                .filter(binaries -> binaries.missingTool().isEmpty() && binaries.version() >= OLDEST);
+    }
+
+    private static Optional<PostgresBinaries> bundledIfAny() {
+        return archive(Platform.current()).map(present -> bundled());
+    }
+
+    private static Optional<URL> archive(Platform platform) {
+        return Optional.ofNullable(PostgresBinaries.class.getClassLoader().getResource(platform.archiveName()));
     }
 
     /** Unpacks the bundled binaries into the user's cache, unless they are already there. */
     private static PostgresBinaries bundled() {
         Platform platform = Platform.current();
-        URL archive = Optional.ofNullable(
-                        PostgresBinaries.class.getClassLoader().getResource(platform.archiveName()))
+        URL archive = archive(platform)
                 .orElseThrow(() -> new PostgresException("This installation of Trivet does not include PostgreSQL for "
                         + platform.os() + " on " + platform.architecture() + ". " + INSTALL_ADVICE));
         DirectoryCache cache = DirectoryCache.named("postgres");
@@ -71,16 +104,24 @@ public record PostgresBinaries(Path home) {
         if (!installed.home().isAbsolute()) {
             throw new PostgresException(HOME_VARIABLE + " must be an absolute path, not '" + home + "'.");
         }
-        Stream.of("initdb", "pg_ctl", "postgres")
-                .map(installed::tool)
-                .filter(tool -> !Files.isExecutable(Path.of(tool)))
-                .findFirst()
-                .ifPresent(missing -> {
-                    throw new PostgresException(HOME_VARIABLE + " is " + home + ", but " + missing
-                            + " is missing. Set it to the parent of PostgreSQL's bin directory, such as"
-                            + " /usr/lib/postgresql/17, or unset it to use the bundled PostgreSQL.");
-                });
+        installed.missingTool().ifPresent(missing -> {
+            throw new PostgresException(HOME_VARIABLE + " is " + home + ", but " + missing
+                    + " is missing. Set it to the parent of PostgreSQL's bin directory, such as"
+                    + " /usr/lib/postgresql/17, or unset it to use the bundled PostgreSQL.");
+        });
         return installed;
+    }
+
+    private Optional<String> missingTool() {
+        return Stream.of("initdb", "pg_ctl", "postgres")
+                .map(this::tool)
+                .filter(tool -> !Files.isExecutable(Path.of(tool)))
+                .findFirst();
+    }
+
+    /** Changes when a package replaces or removes the server's program. */
+    public long modifiedAt() {
+        return new File(tool("postgres")).lastModified();
     }
 
     String tool(String name) {

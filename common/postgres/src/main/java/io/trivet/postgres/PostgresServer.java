@@ -16,6 +16,9 @@ import java.util.Optional;
  * server that is not running has no effect.
  */
 public final class PostgresServer implements AutoCloseable {
+    /** The default port of all clients. It is part of a Unix socket's name. */
+    static final int SOCKET_PORT = 5432;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     /** Crash recovery can take long, and starts from the beginning if it is interrupted. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
@@ -65,13 +68,16 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Creates the database if needed, and waits until the server accepts connections. Port 0 picks a free port. */
     public void start(int port) {
+        start(port, accessFiles(() -> directory.binaries(PostgresBinaries::current)));
+    }
+
+    void start(int port, PostgresBinaries binaries) {
         process().ifPresent(running -> {
             throw new PostgresException("PostgreSQL is already running in " + home() + " (pid " + running.pid() + ").");
         });
-        PostgresBinaries binaries = accessFiles(directory::binaries);
         accessFiles(() -> {
             directory.create(binaries, PostgresOsUser.current(), !temporary && !"off".equals(settings.get("fsync")));
-            directory.removePidFileIfPidReused();
+            directory.removeStaleLocks();
             return home();
         });
         if (port == 0) {
@@ -101,32 +107,46 @@ public final class PostgresServer implements AutoCloseable {
             return directory.logSize();
         });
         try {
-            pgCtl(binaries, START_TIMEOUT, "start", "-l", directory.log().toString())
+            // The command gets a longer timeout than pg_ctl, so that pg_ctl can report its own error.
+            PostgresOsUser.current()
+                    .command(
+                            binaries.tool("pg_ctl"),
+                            "start",
+                            "-D",
+                            directory.data().toString())
+                    .with("-w", "-t", Long.toString(START_TIMEOUT.toSeconds()), "-l", log().toString())
+                    .withTimeout(START_TIMEOUT.plus(STOP_TIMEOUT))
                     .run("Cannot start PostgreSQL in " + home());
         } catch (PostgresException e) {
             // pg_ctl only refers to the server log, so report the log instead.
             String log = accessFiles(() -> directory.readLogFrom(logOffset));
             throw log.isEmpty()
                     ? e
-                    : PostgresException.of("Cannot start PostgreSQL in " + home() + " on port " + port, log);
+                    : PostgresException.of(
+                            "Cannot start PostgreSQL in " + home() + (port == SOCKET_PORT ? "" : " on port " + port),
+                            log);
         }
     }
 
     /** Closes all connections and shuts down cleanly. */
     public void stop() {
-        stop("fast");
+        stop("INT");
     }
 
     /** Stops the server without a checkpoint, so the next start runs crash recovery. */
     public void stopImmediately() {
-        stop("immediate");
+        stop("QUIT");
     }
 
-    private void stop(String mode) {
+    /** Needs no pg_ctl, which a package upgrade may have removed. */
+    private void stop(String signal) {
         process().ifPresent(process -> {
             process.unpause();
-            pgCtl(PostgresBinaries.current(), STOP_TIMEOUT, "stop", "-m", mode)
-                    .runIgnoringSignals("Cannot stop PostgreSQL in " + home());
+            process.signal(signal);
+            if (!process.awaitExit(STOP_TIMEOUT)) {
+                throw new PostgresException(
+                        "PostgreSQL in " + home() + " did not stop within " + STOP_TIMEOUT.toSeconds() + " s.");
+            }
         });
     }
 
@@ -156,15 +176,6 @@ public final class PostgresServer implements AutoCloseable {
             stopImmediately();
             delete();
         }
-    }
-
-    /** The command gets a longer timeout than pg_ctl, so that pg_ctl can report its own error. */
-    private SystemCommand pgCtl(PostgresBinaries binaries, Duration timeout, String action, String... more) {
-        return PostgresOsUser.current()
-                .command(binaries.tool("pg_ctl"), action, "-D", directory.data().toString())
-                .with("-w", "-t", Long.toString(timeout.toSeconds()))
-                .with(more)
-                .withTimeout(timeout.plus(STOP_TIMEOUT));
     }
 
     public Path home() {

@@ -88,7 +88,11 @@ public record ProcessControl(long pid, String marker) {
 
     /** Sends SIGTERM without waiting. */
     public void terminate() {
-        signal("TERM", isAlive() ? List.of(pid) : List.of());
+        signal("TERM");
+    }
+
+    void signal(String name) {
+        signal(name, isAlive() ? List.of(pid) : List.of());
     }
 
     /** Returns false if the process has not exited within the timeout. */

@@ -88,10 +88,12 @@ record SystemCommand(List<String> words, Duration timeout) {
         }
     }
 
-    private Process start(String errorPrefix) {
+    Process start(String errorPrefix) {
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
         // Ignore the user's PGDATA, PGPORT and so on. Force English, because error messages are matched by text.
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
+        // PostgreSQL would tell systemd that the whole node is ready, or is stopping.
+        builder.environment().remove("NOTIFY_SOCKET");
         builder.environment().put("LC_ALL", "C");
         try {
             return builder.start();

@@ -1,11 +1,8 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,13 +23,11 @@ public final class DatabaseEraser {
             truncate log, rows, written_keys, unsettled""".formatted(PromotedDatabaseCheck.TIMELINE);
 
     private final PgConnection connection;
-    private final UUID identity;
-    private final Optional<ClusterMap> map;
+    private final SavedMap saved;
 
-    private DatabaseEraser(PgConnection connection, UUID identity, Optional<ClusterMap> map) {
+    private DatabaseEraser(PgConnection connection, SavedMap saved) {
         this.connection = connection;
-        this.identity = identity;
-        this.map = map;
+        this.saved = saved;
     }
 
     /** Changes nothing. Fails if a worker uses the database, or has never used it. */
@@ -54,23 +49,16 @@ public final class DatabaseEraser {
                 .compose(exists -> OldSessionTerminator.tryLock(connection))
                 .compose(locked -> require(locked, "a running worker uses the database. Stop that worker first"))
                 .compose(locked -> DatabaseSchema.check(connection))
-                .compose(checked ->
-                        connection.query("select identity, map from node").execute())
-                .map(node -> new DatabaseEraser(
-                        connection, node.iterator().next().getUUID("identity"), WorkerStartupTransaction.map(node)));
+                .compose(checked -> SavedMap.read(connection))
+                .map(saved -> new DatabaseEraser(connection, saved));
     }
 
     private static Future<Void> require(boolean condition, String problem) {
         return condition ? Future.succeededFuture() : Future.failedFuture(new StoreException(Kind.NOT_OURS, problem));
     }
 
-    public UUID identity() {
-        return identity;
-    }
-
-    /** Returns the newest cluster map that the worker has saved. */
-    public Optional<ClusterMap> map() {
-        return map;
+    public SavedMap saved() {
+        return saved;
     }
 
     /** Deletes all promises and rows, and gives the database a new identity. */

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.postgres.OwnPostgres;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.ReloadingFiles;
 import io.trivet.settings.Setting;
@@ -8,12 +9,24 @@ import io.trivet.settings.SettingType;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.tls.TlsFiles;
 import io.vertx.pgclient.PgConnectOptions;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** The address of a worker's database, and how the worker logs in. */
 public final class PostgresSettings {
+    /** The path of a Unix socket has at most 103 bytes. */
+    private static final int MAX_DATA_DIR_BYTES = 80;
+
+    private static final Setting<Optional<Path>> DATA_DIR = Setting.optional(
+            "DATA_DIR",
+            SettingType.PATH.where(
+                    path -> path.toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8).length
+                            <= MAX_DATA_DIR_BYTES,
+                    "a path of up to " + MAX_DATA_DIR_BYTES + " bytes, counted from the root"),
+            "If set, the worker runs its own PostgreSQL in this directory. Never copy the directory, or restore it"
+                    + " from a backup. Otherwise the next settings name an external server.");
     private static final Setting<String> POSTGRES_HOST = Setting.of(
             "POSTGRES_HOST",
             SettingType.TEXT,
@@ -48,6 +61,7 @@ public final class PostgresSettings {
             Setting.optional("POSTGRES_KEY", SettingType.PATH, "A PEM file with the key of `POSTGRES_CERT`.");
 
     public static final List<Setting<?>> ALL = List.of(
+            DATA_DIR,
             POSTGRES_HOST,
             POSTGRES_PORT,
             POSTGRES_DATABASE,
@@ -59,6 +73,16 @@ public final class PostgresSettings {
             POSTGRES_KEY);
 
     public static final List<SettingGroup.Rule> RULES = List.of(
+            new SettingGroup.Rule(
+                    ALL,
+                    given -> given.get(DATA_DIR).isEmpty()
+                            || ALL.stream()
+                                            .map(Setting::name)
+                                            .filter(given.explicitValues()::containsKey)
+                                            .count()
+                                    == 1,
+                    "With DATA_DIR, the worker runs its own PostgreSQL. Remove either DATA_DIR, or the address and"
+                            + " the login of the external server."),
             new SettingGroup.Rule(
                     List.of(POSTGRES_PASSWORD, POSTGRES_PASSWORD_FILE),
                     given -> given.get(POSTGRES_PASSWORD).isEmpty()
@@ -86,10 +110,16 @@ public final class PostgresSettings {
         this.configuration = configuration;
     }
 
+    /** Returns the directory of the worker's own server, unless the server is external. */
+    public Optional<Path> dataDir() {
+        return configuration.get(DATA_DIR);
+    }
+
     /** Returns the options that need no file. The empty password replaces the driver's default password. */
     PgConnectOptions options() {
         return new PgConnectOptions()
-                .setHost(configuration.get(POSTGRES_HOST))
+                .setHost(
+                        dataDir().map(own -> OwnPostgres.home(own).toString()).orElse(configuration.get(POSTGRES_HOST)))
                 .setPort(configuration.get(POSTGRES_PORT))
                 .setDatabase(configuration.get(POSTGRES_DATABASE))
                 .setUser(configuration.get(POSTGRES_USER))

@@ -1,0 +1,145 @@
+package io.trivet.postgres;
+
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The server in a worker's {@code DATA_DIR}. It has only a Unix socket, belongs to one process, and stops when that
+ * process ends. All methods block, and fail with {@link PostgresException}.
+ */
+public final class OwnPostgres implements AutoCloseable {
+    private static final long MAX_LOG_BYTES = 1 << 20;
+
+    /** Less than one WAL file. */
+    private static final long FULL_BELOW_BYTES = 16 << 20;
+
+    private static final Map<String, String> SETTINGS = Map.of(
+            "listen_addresses", "",
+            // The path is relative to PostgreSQL's data directory.
+            "unix_socket_directories", "..",
+            "unix_socket_permissions", "0700",
+            // The owner restarts the server, and so learns of every crash.
+            "restart_after_crash", "off",
+            "log_line_prefix", "",
+            "log_checkpoints", "off",
+            "log_min_error_statement", "panic");
+
+    /** The shell's input ends when this JVM exits, even after SIGKILL. */
+    private static final String STOP_AT_EXIT = "trap '' HUP INT TERM; read -r line; kill -s INT \"$0\"";
+
+    private final DataDirectory files;
+    private final FileChannel lock;
+    private Optional<Process> exitWatcher = Optional.empty();
+    private long logOffset;
+
+    private OwnPostgres(Path dataDir, FileChannel lock) {
+        this.files = new DataDirectory(home(dataDir));
+        this.lock = lock;
+    }
+
+    /** The directory of the database and of its socket. The parent may be a mount point, or hold old databases. */
+    public static Path home(Path dataDir) {
+        return dataDir.toAbsolutePath().resolve("postgres");
+    }
+
+    /** Returns the binaries that the next start would use, and changes nothing in the directory. */
+    public static PostgresBinaries binaries(Path dataDir) {
+        return PostgresException.wrapIo(
+                "Cannot read " + dataDir,
+                () -> new DataDirectory(home(dataDir)).binaries(PostgresBinaries::preferringSystem));
+    }
+
+    /** Takes the directory for this process, and stops a server that an earlier process has left running. */
+    public static OwnPostgres lock(Path dataDir) {
+        OwnPostgres locked = PostgresException.wrapIo("Cannot use the directory " + dataDir, () -> {
+            FileChannel lock = FileChannel.open(
+                    Files.createDirectories(home(dataDir)).resolveSibling("lock"),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.WRITE,
+                    LinkOption.NOFOLLOW_LINKS);
+            if (lock.tryLock() == null) {
+                lock.close();
+                throw new PostgresException("Another process of Trivet uses " + dataDir
+                        + ". Stop that process first, or choose another DATA_DIR.");
+            }
+            return new OwnPostgres(dataDir.toRealPath(), lock);
+        });
+        locked.stop();
+        return locked;
+    }
+
+    /** Creates the database if there is none, and returns the binaries once the server accepts connections. */
+    public PostgresBinaries start(Map<String, String> moreSettings) {
+        stop();
+        Map<String, String> settings = new HashMap<>(SETTINGS);
+        settings.putAll(moreSettings);
+        PostgresServer server = PostgresServer.in(files.home(), settings);
+        PostgresBinaries binaries = binaries(files.home().getParent());
+        try {
+            server.start(PostgresServer.SOCKET_PORT, binaries);
+        } catch (PostgresException failure) {
+            // On a full disk, PostgreSQL cannot log the reason.
+            throw files.home().toFile().getUsableSpace() < FULL_BELOW_BYTES
+                    ? new PostgresException("Cannot start PostgreSQL, because the disk of " + files.home()
+                            + " is full. Enlarge it, or delete other files. Never delete a file in that directory.")
+                    : failure;
+        }
+        exitWatcher = server.process()
+                .map(running -> SystemCommand.of("sh", "-c", STOP_AT_EXIT, Long.toString(running.pid()))
+                        .start("Cannot watch PostgreSQL"));
+        logOffset = server.log().toFile().length();
+        return binaries;
+    }
+
+    public boolean isRunning() {
+        return PostgresServer.in(files.home()).isRunning();
+    }
+
+    /** Returns the newest lines that the server has logged since the last call, and keeps its log file small. */
+    public List<String> takeLog() {
+        return PostgresException.wrapIo("Cannot read " + files.log(), () -> {
+            String text = files.readLogFrom(logOffset);
+            if (files.logSize() > MAX_LOG_BYTES) {
+                Files.writeString(files.log(), "");
+            }
+            logOffset = files.logSize();
+            return text.lines().toList();
+        });
+    }
+
+    /** Renames the stopped database, so that the next start creates an empty one. Returns its new path. */
+    public Path setAside() {
+        // Without binaries, the worker could not start again.
+        PostgresBinaries.preferringSystem();
+        String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
+        Path target = files.home().resolveSibling("postgres-until-" + time);
+        return PostgresException.wrapIo("Cannot rename " + files.home(), () -> Files.move(files.home(), target));
+    }
+
+    private void stop() {
+        if (Files.isDirectory(files.home())) {
+            PostgresServer.in(files.home()).stop();
+        }
+        exitWatcher.map(Process::toHandle).ifPresent(ProcessHandle::destroyForcibly);
+        exitWatcher = Optional.empty();
+    }
+
+    /** Stops the server, and releases the directory. */
+    @Override
+    public void close() {
+        stop();
+        PostgresException.wrapIo("Cannot release " + files.home(), () -> {
+            lock.close();
+            return lock;
+        });
+    }
+}

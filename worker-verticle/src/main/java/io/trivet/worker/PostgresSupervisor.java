@@ -1,0 +1,140 @@
+package io.trivet.worker;
+
+import io.trivet.postgres.OwnPostgres;
+import io.trivet.postgres.PostgresBinaries;
+import io.trivet.postgres.PostgresException;
+import io.trivet.settings.InvalidSettingsException;
+import io.trivet.telemetry.Metrics;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the worker's own PostgreSQL, copies its log, and restarts it after a crash. It blocks only its own thread. */
+final class PostgresSupervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresSupervisor.class);
+    private static final long POLL_MILLIS = 500;
+    private static final long MAX_PAUSE_SECONDS = 60;
+    private static final long RECENT_MINUTES = 10;
+    private static final int CONNECTIONS_PER_LANE = 8;
+    private static final int SPARE_CONNECTIONS = 12;
+
+    private final Path dataDir;
+    private final Map<String, String> settings;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "trivet-postgres"));
+    private final AtomicInteger recentCrashes = new AtomicInteger();
+    private volatile Optional<String> problem = Optional.empty();
+    private Optional<OwnPostgres> postgres = Optional.empty();
+    private PostgresBinaries binaries;
+    private long binariesModifiedAt;
+
+    PostgresSupervisor(Path dataDir, WorkerSettings worker, Metrics metrics) {
+        this.dataDir = dataDir;
+        this.settings = Map.of(
+                "max_connections",
+                Integer.toString(CONNECTIONS_PER_LANE * worker.lanes() + SPARE_CONNECTIONS),
+                "fsync",
+                worker.store().database().allowDataLoss() ? "off" : "on");
+        metrics.gauge(
+                "postgres.recent.crashes",
+                "Crashes and failed restarts of the worker's own PostgreSQL in the last 10 minutes",
+                recentCrashes,
+                AtomicInteger::get);
+    }
+
+    /** Blocks, and fails unless a PostgreSQL that fits the directory is installed. */
+    void checkBinaries() {
+        try {
+            OwnPostgres.binaries(dataDir);
+        } catch (PostgresException unusable) {
+            throw new InvalidSettingsException(List.of(unusable.getMessage()));
+        }
+    }
+
+    /** The first start is not repeated, so that the command that starts the node shows its failure. */
+    Future<Void> start() {
+        return onOwnThread(() -> {
+            postgres = Optional.of(OwnPostgres.lock(dataDir));
+            startServer();
+        });
+    }
+
+    Future<Void> stop() {
+        return onOwnThread(() -> {
+            try {
+                postgres.ifPresent(OwnPostgres::close);
+            } finally {
+                thread.shutdownNow();
+            }
+        });
+    }
+
+    /** Says why the server is not running. Any thread may call this. */
+    Optional<String> problem() {
+        return problem;
+    }
+
+    private void startServer() {
+        binaries = postgres.orElseThrow().start(settings);
+        binariesModifiedAt = binaries.modifiedAt();
+        problem = Optional.empty();
+        LOG.info("Started PostgreSQL in {}, with the programs in {}", dataDir, binaries.home());
+        schedule(POLL_MILLIS, this::watch);
+    }
+
+    private void watch() {
+        boolean running = postgres.orElseThrow().isRunning();
+        postgres.orElseThrow().takeLog().forEach(line -> LOG.info("PostgreSQL: {}", line));
+        if (binaries.modifiedAt() != binariesModifiedAt) {
+            binariesModifiedAt = binaries.modifiedAt();
+            // All machines may get an update at the same time, so an automatic restart could stop the cluster.
+            LOG.warn(
+                    "The programs in {} were replaced or removed, but PostgreSQL still runs the old ones."
+                            + " Run 'trivet server --check', and restart the nodes one at a time.",
+                    binaries.home());
+        }
+        if (running) {
+            schedule(POLL_MILLIS, this::watch);
+        } else {
+            restartLater("PostgreSQL has crashed.");
+        }
+    }
+
+    private void restartLater(String reason) {
+        int crashes = recentCrashes.incrementAndGet();
+        thread.schedule(recentCrashes::decrementAndGet, RECENT_MINUTES, TimeUnit.MINUTES);
+        long pauseSeconds = (long) Math.min(MAX_PAUSE_SECONDS, Math.pow(2, crashes - 1));
+        String plan = "This is failure %d in %d minutes, so the worker restarts PostgreSQL after %d s"
+                .formatted(crashes, RECENT_MINUTES, pauseSeconds);
+        problem = Optional.of(reason.replaceFirst("(?s) Output:.*", "") + " " + plan);
+        LOG.error("{} {}.", reason, plan);
+        schedule(TimeUnit.SECONDS.toMillis(pauseSeconds), this::startServer);
+    }
+
+    private void schedule(long millis, Runnable step) {
+        Runnable guarded = () -> {
+            try {
+                step.run();
+            } catch (RuntimeException failure) {
+                restartLater(WorkerExit.messageOf(failure));
+            }
+        };
+        thread.schedule(guarded, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private Future<Void> onOwnThread(Runnable step) {
+        return Future.fromCompletionStage(CompletableFuture.runAsync(step, thread), Vertx.currentContext())
+                .recover(wrapped -> Future.failedFuture(Objects.requireNonNullElse(wrapped.getCause(), wrapped)));
+    }
+}
