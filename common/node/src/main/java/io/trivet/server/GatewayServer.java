@@ -158,8 +158,18 @@ public final class GatewayServer {
 
     /** Whether this node has joined, but has found too few workers to serve any key. Any thread may call this. */
     boolean lacksQuorum() {
-        return membership.connection().session().isPresent()
-                && membership.notReadyReason().isPresent();
+        return hasJoined() && membership.notReadyReason().isPresent();
+    }
+
+    boolean hasJoined() {
+        return membership.connection().session().isPresent();
+    }
+
+    /** Returns the reasons why this node is not ready. Any thread may call this. */
+    List<String> problems() {
+        return health.readiness().checks().stream()
+                .flatMap(check -> check.problem().stream())
+                .toList();
     }
 
     private Future<JsonObject> diagnose() {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Spec;
             "%nEnvironment variables such as TRIVET_NAME override the file's settings.",
             "Java gets the options in conf/jvm.options, and then those in JAVA_OPTS.",
             "%nExamples:",
+            "  trivet server --dev",
             "  trivet server --config /etc/trivet/node.json",
             "  trivet server --config /etc/trivet/node.json --check",
             "  trivet server worker --config /etc/trivet/worker.json",
@@ -45,8 +47,8 @@ public final class NodeMain implements Callable<Integer> {
     /** The code that the launchers of Vert.x use. */
     public static final int EXIT_START_FAILED = 15;
 
-    private static final Map<String, String> VERTICLES = Map.of(
-            "worker", "io.trivet.worker.WorkerVerticle", "controller", "io.trivet.controller.ControllerVerticle");
+    private static final Map<String, String> VERTICLES =
+            Map.of("worker", "io.trivet.worker.WorkerVerticle", "controller", ControllerRole.Provider.VERTICLE);
     private static final long STOP_TIMEOUT_MINUTES = 2;
 
     /** A restarted container may get a new address. */
@@ -62,6 +64,12 @@ public final class NodeMain implements Callable<Integer> {
                     "worker, controller, or the class name of your own verticle. Without a role, the node is both a"
                             + " worker and a controller.")
     private String role;
+
+    @Option(
+            names = "--dev",
+            description = "Runs a whole cluster in this one node, for development. It needs no settings. Its data is"
+                    + " temporary unless you set DATA_DIR.")
+    private boolean dev;
 
     @Option(
             names = "--check",
@@ -84,6 +92,8 @@ public final class NodeMain implements Callable<Integer> {
             description = "Shows this help.")
     private boolean help;
 
+    private Optional<DevelopmentMode> development = Optional.empty();
+
     public static void main(String[] arguments) {
         // Java has no option that makes this limit follow the heap. Netty reads it when its first class is loaded.
         System.getProperties()
@@ -104,7 +114,9 @@ public final class NodeMain implements Callable<Integer> {
             throw wrongUsage("--event-loops must be at least 1.");
         }
         Deployable verticle = createVerticle();
-        DeploymentOptions deployment = new DeploymentOptions().setConfig(readSettings());
+        development = dev ? Optional.of(new DevelopmentMode(readSettings())) : Optional.empty();
+        DeploymentOptions deployment = new DeploymentOptions()
+                .setConfig(development.map(DevelopmentMode::settings).orElseGet(this::readSettings));
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(eventLoops)
@@ -118,6 +130,9 @@ public final class NodeMain implements Callable<Integer> {
             return EXIT_START_FAILED;
         }
         if (verticle instanceof NodeVerticle node) {
+            if (development.isPresent()) {
+                development.get().greet(node.gateway(), spec.commandLine().getOut());
+            }
             SystemdNotifier.follow(node.gateway());
         }
         return 0;
@@ -125,6 +140,9 @@ public final class NodeMain implements Callable<Integer> {
 
     /** The modules of the verticles depend on this one, so only their names are known here. */
     private Deployable createVerticle() {
+        if (dev && role != null) {
+            throw wrongUsage("--dev runs both roles. Leave out '" + role + "'.");
+        }
         if (check && role != null && !VERTICLES.containsKey(role)) {
             throw wrongUsage("--check works only for the roles worker and controller, and without a role.");
         }
@@ -133,8 +151,7 @@ public final class NodeMain implements Callable<Integer> {
                     ? verticleClass(role).getConstructor().newInstance()
                     : verticleClass("worker")
                             .getConstructor(ControllerRole.Provider.class)
-                            .newInstance(
-                                    verticleClass("controller").getConstructor().newInstance());
+                            .newInstance(ControllerRole.Provider.load());
         } catch (ClassNotFoundException | ClassCastException e) {
             throw wrongUsage("Unknown role '" + role + "'. Use worker or controller, or no role for both.");
         } catch (ReflectiveOperationException e) {
@@ -178,13 +195,14 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     /** Lets a start end first. Otherwise its next step would fail on the closed event loops. */
-    private static void stop(Vertx vertx, Deployable verticle, Future<String> deployed) {
+    private void stop(Vertx vertx, Deployable verticle, Future<String> deployed) {
         try {
             deployed.otherwiseEmpty().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             if (deployed.succeeded() && verticle instanceof NodeVerticle node) {
                 node.gateway().leaveBeforeStop().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             }
             vertx.close().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+            development.ifPresent(mode -> mode.deleteTemporaryData(vertx.fileSystem()));
         } catch (TimeoutException late) {
             LoggerFactory.getLogger(NodeMain.class)
                     .error("The node did not stop within {} minutes. It exits anyway.", STOP_TIMEOUT_MINUTES);

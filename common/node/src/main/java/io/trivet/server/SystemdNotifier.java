@@ -2,7 +2,6 @@ package io.trivet.server;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +18,8 @@ final class SystemdNotifier {
     /** A node without a quorum must not block the command that goes on to start the other nodes. */
     private static final long MAX_POLLS_WITHOUT_QUORUM = 5_000 / POLL_MILLIS;
 
-    private static final long MAX_POLLS = 60_000 / POLL_MILLIS;
+    /** A worker also waits until others have verified its database. It joins only once that database works. */
+    private static final long MAX_POLLS_JOINED = 60_000 / POLL_MILLIS;
 
     private SystemdNotifier() {}
 
@@ -27,13 +27,15 @@ final class SystemdNotifier {
     static void follow(GatewayServer node) throws InterruptedException {
         String reported = "";
         boolean started = false;
-        for (long polls = 0, withoutQuorum = 0; System.getenv("NOTIFY_SOCKET") != null; polls++) {
-            String problems = node.health().readiness().checks().stream()
-                    .flatMap(check -> check.problem().stream())
-                    .collect(Collectors.joining("; "));
+        long joined = 0;
+        long withoutQuorum = 0;
+        while (System.getenv("NOTIFY_SOCKET") != null) {
+            String problems = String.join("; ", node.problems());
             String status = problems.isEmpty() ? "Ready" : "Not ready: " + problems.replace('\n', ' ');
+            joined += node.hasJoined() ? 1 : 0;
             withoutQuorum = node.lacksQuorum() ? withoutQuorum + 1 : 0;
-            if (!started && (problems.isEmpty() || withoutQuorum > MAX_POLLS_WITHOUT_QUORUM || polls > MAX_POLLS)) {
+            if (!started
+                    && (problems.isEmpty() || withoutQuorum > MAX_POLLS_WITHOUT_QUORUM || joined > MAX_POLLS_JOINED)) {
                 started = true;
                 LOG.info("The node has started. {}", status);
                 send("READY=1\nSTATUS=" + status);

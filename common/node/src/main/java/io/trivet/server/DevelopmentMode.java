@@ -1,0 +1,80 @@
+package io.trivet.server;
+
+import io.vertx.core.file.FileSystem;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The option {@code --dev}: the defaults, the temporary data and the greeting of a node that is the whole cluster. */
+final class DevelopmentMode {
+    private static final long POLL_MILLIS = 25;
+
+    private final JsonObject settings = JsonObject.of(
+            "NAME", "dev",
+            "REPLICAS", 1,
+            "PARTITIONS", 16,
+            "CLUSTER_PORT", "off",
+            "STOP_TIMEOUT", "0s",
+            "LOG_LEVEL", "warn");
+
+    /** On macOS, Java's temporary directory is too long for a Unix socket. The name cannot be guessed. */
+    private final String temporary = "/tmp/trivet-dev-" + UUID.randomUUID();
+
+    DevelopmentMode(JsonObject given) {
+        settings.mergeIn(given);
+        settings.getMap().putIfAbsent("MAP_VOTERS", value("NAME").orElse(""));
+        if (!isAnySet("DATA_DIR", "POSTGRES_HOST", "POSTGRES_PORT")) {
+            settings.put("DATA_DIR", temporary).put("POSTGRES_ALLOW_DATA_LOSS", true);
+        }
+    }
+
+    JsonObject settings() {
+        return settings;
+    }
+
+    /** Blocks until the node is ready. */
+    void greet(GatewayServer node, PrintWriter out) throws InterruptedException {
+        while (!node.problems().isEmpty()) {
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+        String dataDir = value("DATA_DIR").orElse("your PostgreSQL");
+        out.printf(
+                """
+                Trivet is ready for development. Its console is at %1$s
+                It is a single node, so it survives no failure.%2$s
+                %3$s
+
+                  curl -X PUT -d ripe %1$s/v1/kv/plum
+                  trivet get plum --url %1$s
+
+                Press Ctrl-C to stop it.
+                """,
+                node.localUrl(),
+                isAnySet("USERS_FILE", "TOKEN", "OPERATOR_TOKEN")
+                        ? ""
+                        : " It has no users, so every client may do everything.",
+                dataDir.equals(temporary)
+                        ? "Its data is deleted when it stops. To keep data, set TRIVET_DATA_DIR."
+                        : "Its data is in " + dataDir + ".");
+        out.flush();
+    }
+
+    void deleteTemporaryData(FileSystem files) {
+        if (files.existsBlocking(temporary)) {
+            files.deleteRecursiveBlocking(temporary);
+        }
+    }
+
+    private boolean isAnySet(String... names) {
+        return Stream.of(names).anyMatch(name -> value(name).isPresent());
+    }
+
+    private Optional<String> value(String name) {
+        return Stream.of(System.getenv("TRIVET_" + name), settings.getString(name))
+                .filter(text -> text != null && !text.isBlank())
+                .findFirst();
+    }
+}
