@@ -8,20 +8,16 @@ import io.trivet.auth.UserRole;
 import io.trivet.auth.UsersFileEditor;
 import io.trivet.certs.AtomicFiles;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
-import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.HexFormat;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,15 +26,16 @@ import java.util.stream.Stream;
  */
 record ClusterFiles(Path path) {
     static final String USERS = "users.json";
-    static final String PASSWORD = "postgres.password";
+    private static final String NODE = "node.json";
 
-    private static final String WORKER = "worker.json";
-    private static final int PASSWORD_BYTES = 24;
+    /** Release 1.0.0 wrote the first two. A later file overrides an earlier one. */
+    private static final List<String> SETTINGS_FILES = List.of("controller.json", "worker.json", NODE);
+
     /** In /etc/trivet, root owns the files, and the nodes read them through their group. */
     private static final String FOR_NODES = "rw-r-----";
 
     /** The facts that a new worker needs about the other hosts. */
-    record Existing(int highestWorker, List<String> seedNodes) {}
+    record Existing(int highestWorker, List<String> hosts, JsonObject settings) {}
 
     void createEmpty() throws IOException {
         if (Files.exists(path) && !entries().isEmpty()) {
@@ -80,31 +77,31 @@ record ClusterFiles(Path path) {
 
     Existing readExisting() throws IOException {
         int highest = 0;
-        Set<String> seedNodes = new LinkedHashSet<>();
+        List<String> hosts = new ArrayList<>();
+        JsonObject merged = new JsonObject();
         for (Path host : Files.isDirectory(path) ? entries() : List.<Path>of()) {
-            if (Files.exists(host.resolve(WORKER))) {
-                Existing worker = readWorker(host.resolve(WORKER));
-                highest = Math.max(highest, worker.highestWorker());
-                seedNodes.addAll(worker.seedNodes());
+            JsonObject settings = new JsonObject();
+            for (String file : SETTINGS_FILES) {
+                settings.mergeIn(readSettings(host.resolve(file)));
+            }
+            String name = settings.getString("NAME", "");
+            if (!name.isEmpty()) {
+                highest = Math.max(highest, name.matches("w\\d{1,9}") ? Integer.parseInt(name.substring(1)) : 0);
+                hosts.add(host.getFileName().toString());
+                merged.mergeIn(settings);
             }
         }
-        if (seedNodes.isEmpty()) {
+        if (hosts.isEmpty()) {
             throw new CliFailure(
                     CliFailure.LOCAL,
                     path + " has no cluster. Nothing was written. Name the directory of 'trivet init' with --out.");
         }
-        return new Existing(highest, List.copyOf(seedNodes));
+        return new Existing(highest, hosts, merged);
     }
 
-    private static Existing readWorker(Path file) throws IOException {
+    private static JsonObject readSettings(Path file) throws IOException {
         try {
-            JsonObject settings = new JsonObject(Files.readString(file));
-            String name = settings.getString("NAME", "");
-            return new Existing(
-                    name.matches("w\\d{1,9}") ? Integer.parseInt(name.substring(1)) : 0,
-                    settings.getValue("SEED_NODES") instanceof JsonArray nodes
-                            ? nodes.stream().map(String::valueOf).toList()
-                            : List.of());
+            return Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
         } catch (DecodeException invalid) {
             throw new CliFailure(
                     CliFailure.LOCAL, file + " is not a valid JSON object. Nothing was written. Correct the file.");
@@ -130,22 +127,26 @@ record ClusterFiles(Path path) {
         AtomicFiles.replace(path.resolve(name + ".token"), token + "\n", FOR_NODES);
     }
 
-    void writeController(String host, JsonObject settings) throws IOException {
-        AtomicFiles.replace(path.resolve(host).resolve("controller.json"), settings.encodePrettily() + "\n", FOR_NODES);
+    /** Returns the path of the operator's client file. */
+    Path writeClientFile(List<String> urls) throws IOException {
+        write(path.resolve(ClientFile.NAME), ClientFile.json(urls, "admin"));
+        return path.resolve(ClientFile.NAME).toAbsolutePath();
     }
 
     /** Completes a directory that already has the host's certificate. */
-    void writeWorker(String host, JsonObject settings) throws IOException {
+    void writeHost(String host, JsonObject settings, List<String> urls) throws IOException {
         Path directory = path.resolve(host);
-        byte[] password = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(password);
-        AtomicFiles.replace(directory.resolve(PASSWORD), HexFormat.of().formatHex(password) + "\n", FOR_NODES);
-        AtomicFiles.replace(directory.resolve(WORKER), settings.encodePrettily() + "\n", FOR_NODES);
+        write(directory.resolve(NODE), settings);
+        write(directory.resolve(ClientFile.NAME), ClientFile.json(urls, "backup"));
         Files.setPosixFilePermissions(directory.resolve("tls.key"), PosixFilePermissions.fromString(FOR_NODES));
         // Copies would grow old. Sending a host its files again would then bring back revoked tokens.
         for (String shared : List.of(USERS, "backup.token")) {
             Files.createSymbolicLink(directory.resolve(shared), Path.of("..", shared));
         }
+    }
+
+    private static void write(Path file, JsonObject json) throws IOException {
+        AtomicFiles.replace(file, json.encodePrettily() + "\n", FOR_NODES);
     }
 
     private List<Path> entries() throws IOException {

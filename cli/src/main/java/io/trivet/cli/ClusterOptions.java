@@ -7,10 +7,13 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -32,7 +35,7 @@ final class ClusterOptions {
             names = "--url",
             order = 2,
             paramLabel = "URL[,URL]",
-            description = "One or more nodes.%nDefault: TRIVET_URL, or " + DEFAULT_URL + ".")
+            description = "One or more nodes.%nDefault: TRIVET_URL, the client file, or " + DEFAULT_URL + ".")
     private String url;
 
     @Option(
@@ -92,26 +95,39 @@ final class ClusterOptions {
     }
 
     TrivetClientOptions toClientOptions(Map<String, String> environment) {
-        String urls = Objects.requireNonNullElse(choose(url, environment.get("TRIVET_URL")), DEFAULT_URL);
+        Optional<List<String>> urls = choose(url, environment.get("TRIVET_URL"))
+                .map(list -> Stream.of(list.split(",")).map(String::strip).toList());
+        // The file's token must never go to another cluster.
+        Optional<ClientFile> file =
+                ClientFile.find(environment).filter(found -> found.urls().containsAll(urls.orElse(List.of())));
+        Optional<String> certPath = choose(certificate, environment.get("TRIVET_CERT"));
+        Optional<String> token = choose(
+                        tokenFile == null ? null : readToken(tokenFile, "--token-file"),
+                        environment.get("TRIVET_TOKEN"))
+                .or(() -> file.flatMap(ClientFile::token)
+                        .filter(unused -> certPath.isEmpty())
+                        .map(path -> readToken(path.toFile(), "the token of the client file")));
+        Optional<String> caPath = choose(authorities, environment.get("TRIVET_CACERT"))
+                .or(() -> file.flatMap(ClientFile::authorities).map(Path::toString));
         return new TrivetClientOptions()
-                .setAddresses(Stream.of(urls.split(",")).map(String::strip).toList())
+                .setAddresses(urls.or(() -> file.map(ClientFile::urls)).orElse(List.of(DEFAULT_URL)))
                 .setLoadBalancer(loadBalancer)
                 .setTimeout(timeout)
-                .setToken(choose(tokenFile == null ? null : readToken(), environment.get("TRIVET_TOKEN")))
-                .setCaPath(choose(authorities, environment.get("TRIVET_CACERT")))
-                .setCertPath(choose(certificate, environment.get("TRIVET_CERT")))
-                .setKeyPath(choose(privateKey, environment.get("TRIVET_KEY")));
+                .setToken(token.orElse(null))
+                .setCaPath(caPath.orElse(null))
+                .setCertPath(certPath.orElse(null))
+                .setKeyPath(choose(privateKey, environment.get("TRIVET_KEY")).orElse(null));
     }
 
-    private static String choose(Object option, String variable) {
-        return Objects.toString(option, variable == null || variable.isBlank() ? null : variable);
+    private static Optional<String> choose(Object option, String variable) {
+        return Optional.ofNullable(Objects.toString(option, variable == null || variable.isBlank() ? null : variable));
     }
 
-    private String readToken() {
-        try (InputStream in = new BufferedInputStream(new FileInputStream(tokenFile))) {
+    private static String readToken(File file, String origin) {
+        try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
             return new String(in.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8).strip();
         } catch (IOException failure) {
-            throw CliFailure.usage("Cannot read --token-file: " + failure.getMessage() + ".");
+            throw CliFailure.usage("Cannot read " + origin + ": " + failure.getMessage() + ".");
         }
     }
 

@@ -4,6 +4,7 @@ import io.trivet.certs.CertsCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,9 +13,12 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,8 +31,8 @@ import picocli.CommandLine.Spec;
         name = "init",
         description = {
             "Writes the settings, certificates and first users of a cluster.",
-            "Each host gets a directory with its files for /etc/trivet. Every host runs a worker, and the first two"
-                    + " also run a controller. This command never overwrites a file."
+            "Each host gets a directory with its files for /etc/trivet. Its one node is a worker and a controller,"
+                    + " and runs its own PostgreSQL. The client file lets other commands find the cluster."
         },
         sortOptions = false,
         footerHeading = "%nExamples:%n",
@@ -51,8 +55,14 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = "The directory for all files. Default: cluster.")
     private Path out = Path.of("cluster");
 
-    @Option(names = "--add", description = "Adds workers to the cluster in that directory.")
+    @Option(names = "--add", description = "Adds hosts to the cluster in that directory, and to its client file.")
     private boolean add;
+
+    private final Optional<Path> defaultClientFile;
+
+    InitCommand(Map<String, String> environment) {
+        this.defaultClientFile = ClientFile.ofUser(environment);
+    }
 
     @Override
     public Integer call() {
@@ -84,7 +94,7 @@ final class InitCommand implements Callable<Integer> {
         }
         if (!add && hosts.size() < HostSettings.MAP_VOTERS) {
             throw CliFailure.usage("A cluster needs at least three hosts. Nothing was written."
-                    + " To add hosts to a cluster, use --add. For one machine, use 'trivet local'.");
+                    + " To add hosts to a cluster, use --add. For one machine, use 'trivet server --dev'.");
         }
     }
 
@@ -96,25 +106,11 @@ final class InitCommand implements Callable<Integer> {
         }
         Instant expiry = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TOKEN_LIFETIME);
         files.writeUsers(expiry);
-        List<String> seedNodes = HostSettings.seedNodes(hosts);
-        for (String host : hosts.subList(0, HostSettings.CONTROLLERS)) {
-            files.writeController(host, HostSettings.controller(hosts.indexOf(host) + 1, hosts));
-        }
-        writeWorkers(files, 1, seedNodes);
+        writeHosts(files, new ClusterFiles.Existing(0, List.of(), HostSettings.ofNewCluster(hosts)));
         print("""
-
-                Next steps:
-                - Copy each host's files to /etc/trivet on that machine:
-                    scp %1$s/%2$s/* root@%2$s:/etc/trivet/
-                - On each machine, run:
-                    trivet-prepare-database && systemctl enable --now trivet-worker trivet-controller
-                - Connect to the cluster:
-                    export TRIVET_URL=%3$s
-                    export TRIVET_CACERT=%1$s/ca.crt
-                    trivet status --token-file %1$s/admin.token
-                - Keep %1$s secret. You need it to add hosts and users, and to renew certificates.
-                - The tokens of admin, backup and prometheus expire on %4$s. See 'trivet users --help'.\
-                """, out, hosts.get(0), HostSettings.clientUrls(hosts), LocalDate.ofInstant(expiry, ZoneOffset.UTC));
+                - Keep %s secret. You need it to add hosts, and to renew certificates.
+                - The tokens of admin, backup and prometheus expire on %s. See 'trivet users --help'.\
+                """, out, LocalDate.ofInstant(expiry, ZoneOffset.UTC));
         return 0;
     }
 
@@ -125,24 +121,50 @@ final class InitCommand implements Callable<Integer> {
         if (code != 0) {
             return code;
         }
-        writeWorkers(files, existing.highestWorker() + 1, existing.seedNodes());
+        writeHosts(files, existing);
+        return 0;
+    }
+
+    private void writeHosts(ClusterFiles files, ClusterFiles.Existing existing) throws IOException {
+        List<String> urls = Stream.concat(existing.hosts().stream(), hosts.stream())
+                .map(HostSettings::url)
+                .toList();
+        for (String host : hosts) {
+            int number = existing.highestWorker() + 1 + hosts.indexOf(host);
+            files.writeHost(host, HostSettings.node(number, host, existing.settings()), urls);
+            print("Created %s for the node w%d.", out.resolve(host), number);
+        }
+        Path clientFile = files.writeClientFile(urls);
         print("""
 
                 Next steps:
                 - Copy each new host's files to /etc/trivet on that machine:
                     scp %1$s/%2$s/* root@%2$s:/etc/trivet/
                 - On each new machine, run:
-                    trivet-prepare-database && systemctl enable --now trivet-worker\
-                """, out, hosts.get(0));
-        return 0;
+                    systemctl enable --now trivet trivet-backup.timer
+                - Check the cluster:
+                    %3$strivet status\
+                """, out, hosts.get(0), makeDefault(clientFile) ? "" : ClientFile.VARIABLE + "=" + clientFile + " ");
     }
 
-    private void writeWorkers(ClusterFiles files, int firstNumber, List<String> seedNodes) throws IOException {
-        for (int i = 0; i < hosts.size(); i++) {
-            String host = hosts.get(i);
-            files.writeWorker(host, HostSettings.worker(firstNumber + i, host, seedNodes));
-            String controller = !add && i < HostSettings.CONTROLLERS ? " and the controller c" + (i + 1) : "";
-            print("Created %s for the worker w%d%s.", out.resolve(host), firstNumber + i, controller);
+    /** Returns whether commands find this file by themselves. The file of another cluster stays the default. */
+    private boolean makeDefault(Path clientFile) {
+        if (defaultClientFile.isEmpty()) {
+            return false;
+        }
+        Path link = defaultClientFile.get();
+        try {
+            if (!Files.exists(link)) {
+                Files.createDirectories(link.getParent());
+                // A link to a deleted directory does not count as existing.
+                Files.deleteIfExists(link);
+                Files.createSymbolicLink(link, clientFile);
+                print("Created %s. Commands without --url now go to this cluster.", link);
+            }
+            return Files.isSameFile(link, clientFile);
+        } catch (IOException failure) {
+            print("Cannot create %s (%s). The other files are complete.", link, failure);
+            return false;
         }
     }
 

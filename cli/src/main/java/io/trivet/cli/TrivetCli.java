@@ -167,7 +167,7 @@ public final class TrivetCli {
                 .addSubcommand(
                         "refill", ScriptCommand.describedAs("Empties a stopped worker, so that the others refill it."))
                 .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))
-                .addSubcommand(new InitCommand())
+                .addSubcommand(new InitCommand(System.getenv()))
                 .addSubcommand(new UsersCommand())
                 .addSubcommand(new CertsCommand())
                 .addSubcommand(new Completion())

@@ -1,12 +1,13 @@
 package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UsersJson;
+import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,6 +31,9 @@ final class InitCommandTest {
     @TempDir
     static Path out;
 
+    @TempDir
+    static Path home;
+
     @BeforeAll
     static void createCluster() {
         run(0, out, "10.0.0.1 10.0.0.2 db3.example.com");
@@ -39,7 +43,7 @@ final class InitCommandTest {
         StringWriter output = new StringWriter();
         String[] arguments = Stream.concat(Stream.of(line.split(" ")), Stream.of("--out=" + directory))
                 .toArray(String[]::new);
-        int actual = new CommandLine(new InitCommand())
+        int actual = new CommandLine(new InitCommand(Map.of("HOME", home.toString())))
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(arguments);
@@ -66,11 +70,10 @@ final class InitCommandTest {
         Map<String, String> host = files(out.resolve("db3.example.com"));
 
         assertEquals(
-                "backup.token ca.crt postgres.password tls.crt tls.key users.json worker.json",
+                "backup.token ca.crt client.json node.json tls.crt tls.key users.json",
                 String.join(" ", host.keySet()));
-        assertNotEquals(files(out).get("10.0.0.1/postgres.password"), host.get("postgres.password"));
         assertEquals("rwx------", permissions("."));
-        for (String secret : List.of("backup.token", "postgres.password", "tls.key")) {
+        for (String secret : List.of("backup.token", "tls.key")) {
             assertEquals("rw-r-----", permissions("db3.example.com/" + secret), secret);
         }
     }
@@ -91,19 +94,56 @@ final class InitCommandTest {
     }
 
     @Test
-    void anAddedHostGetsTheNextNameAndChangesNoOtherFile() throws IOException {
+    void anAddedHostGetsTheNextNameAndChangesOnlyTheClientFile() throws IOException {
         Map<String, String> before = files(out);
 
         run(0, out, "--add 10.0.0.4");
 
         Map<String, String> after = files(out);
-        JsonObject added = new JsonObject(after.get("10.0.0.4/worker.json"));
+        JsonObject added = new JsonObject(after.get("10.0.0.4/node.json"));
         assertEquals("w4", added.getString("NAME"));
         assertEquals(
-                new JsonObject(before.get("10.0.0.2/controller.json")).getJsonArray("SEED_NODES"),
+                new JsonObject(before.get("10.0.0.2/node.json")).getJsonArray("SEED_NODES"),
                 added.getJsonArray("SEED_NODES"));
         assertEquals(before.get("ca.crt"), after.get("10.0.0.4/ca.crt"));
+        assertTrue(after.get("client.json").contains("https://10.0.0.4:8000"));
+        before.remove("client.json");
         assertTrue(after.entrySet().containsAll(before.entrySet()));
+    }
+
+    @Test
+    void aHostThatJoinsAClusterOfTheFirstReleaseGetsItsControllerSettings(@TempDir Path old) throws IOException {
+        assertTrue(run(0, old, "a b c").contains("TRIVET_CLIENT_FILE=" + old), "the first cluster stays the default");
+        Files.delete(old.resolve("a/node.json"));
+        Files.writeString(
+                old.resolve("a/controller.json"),
+                JsonObject.of("NAME", "c1", "REPLICAS", 5).encode());
+        Files.writeString(
+                old.resolve("a/worker.json"),
+                JsonObject.of("NAME", "w7", "POSTGRES_PORT", 5440).encode());
+
+        run(0, old, "--add d");
+
+        JsonObject added = new JsonObject(files(old).get("d/node.json"));
+        assertEquals("w8", added.getString("NAME"));
+        assertEquals(5, added.getInteger("REPLICAS"));
+        assertNull(added.getValue("POSTGRES_PORT"));
+    }
+
+    @Test
+    void commandsUseTheClientFileOnlyForItsOwnUrls() throws IOException {
+        String token = files(out).get("admin.token").strip();
+
+        assertEquals("https://10.0.0.1:8000", optionsFor("").getAddresses().get(0));
+        assertEquals(
+                out.toRealPath().resolve("ca.crt").toString(), optionsFor("").getCaPath());
+        assertEquals(token, optionsFor("").getToken());
+        assertEquals(token, optionsFor("https://10.0.0.2:8000").getToken());
+        assertNull(optionsFor("https://10.0.0.2:8000,https://other:8000").getToken());
+    }
+
+    private static TrivetClientOptions optionsFor(String urls) {
+        return new ClusterOptions().toClientOptions(Map.of("HOME", home.toString(), "TRIVET_URL", urls));
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ public final class Configuration {
 
     /** These belong to the command line. In particular, a client's token must never become an operator's token. */
     private static final Set<String> CLIENT_VARIABLES = Set.of(
+            "TRIVET_CLIENT_FILE",
             "TRIVET_URL",
             "TRIVET_TOKEN",
             "TRIVET_CACERT",
