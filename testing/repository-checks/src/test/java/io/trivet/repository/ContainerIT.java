@@ -233,7 +233,13 @@ final class ContainerIT {
     }
 
     @Test
-    void runRequiresARole() throws Exception {
+    void runStartsANodeWithBothRoles() throws Exception {
+        Map<String, String> environment = fakeTrivet("printf %s \"$TRIVET_HTTP_HOST $*\"");
+        assertEquals("0.0.0.0 server", output(start(environment, "run", "server")));
+    }
+
+    @Test
+    void runRequiresACommand() throws Exception {
         assertTrue(run("run").startsWith("2: "));
     }
 }
