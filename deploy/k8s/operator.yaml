@@ -200,13 +200,19 @@ spec:
                             annotations: {type: object, additionalProperties: {type: string}}
                         spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
                 controllers:
-                  description: The nodes that manage the cluster map. They store nothing.
+                  description: The controllers manage the cluster map. They run inside the workers, or in separate pods.
                   type: object
                   default: {}
                   properties:
-                    count: {description: The number of controllers., type: integer, minimum: 1, maximum: 9, default: 2}
+                    count:
+                      description: >-
+                        The number of separate controllers. With 0, each worker also runs a controller, which needs
+                        Trivet 1.1. The default is 0, or 2 if the image has a tag such as 1.0.0.
+                      type: integer
+                      minimum: 0
+                      maximum: 9
                     settings:
-                      description: Settings for controllers. They override the settings for all nodes.
+                      description: Settings for controllers, and for workers that run a controller. They override the settings for all nodes.
                       type: object
                       properties:
                         AUDIT_FILE: {x-kubernetes-int-or-string: true}
@@ -493,9 +499,9 @@ rules:
   - {apiGroups: [""], resources: [secrets], verbs: [get, list, create, update]}
   - {apiGroups: [""], resources: [services, configmaps], verbs: [get, create, patch]}
   - {apiGroups: [""], resources: [events], verbs: [create]}
-  - {apiGroups: [apps], resources: [deployments], verbs: [get, create, patch]}
+  - {apiGroups: [apps], resources: [deployments], verbs: [get, create, patch, delete]}
   - {apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch, create, patch, delete]}
-  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch, delete]}
   - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, create, patch, delete]}
   - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [get, list, create, patch, delete]}
   - apiGroups: [monitoring.coreos.com]

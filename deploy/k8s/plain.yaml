@@ -88,192 +88,6 @@ data:
   workers: "4"
 ---
 apiVersion: "apps/v1"
-kind: "Deployment"
-metadata:
-  labels:
-    app.kubernetes.io/name: "trivet"
-    trivet.io/cluster: "demo"
-  name: "demo-controller"
-spec:
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/component: "controller"
-      app.kubernetes.io/name: "trivet"
-      trivet.io/cluster: "demo"
-  strategy:
-    rollingUpdate:
-      maxSurge: 1
-      maxUnavailable: 0
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/component: "controller"
-        app.kubernetes.io/name: "trivet"
-        trivet.io/cluster: "demo"
-    spec:
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/component: "controller"
-                  app.kubernetes.io/name: "trivet"
-                  trivet.io/cluster: "demo"
-              topologyKey: "kubernetes.io/hostname"
-            weight: 100
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - "controller"
-        env:
-        - name: "NAMESPACE"
-          valueFrom:
-            fieldRef:
-              fieldPath: "metadata.namespace"
-        - name: "TRIVET_NAME"
-          valueFrom:
-            fieldRef:
-              fieldPath: "metadata.name"
-        - name: "TRIVET_CLUSTER_HOST"
-          valueFrom:
-            fieldRef:
-              fieldPath: "status.podIP"
-        - name: "TRIVET_ZONE"
-          valueFrom:
-            fieldRef:
-              fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
-        - name: "TRIVET_CLUSTER_NAME"
-          value: "demo"
-        - name: "TRIVET_SEED_NODES"
-          value: "demo-nodes:5701"
-        - name: "TRIVET_BUS_PORT"
-          value: "5702"
-        - name: "TRIVET_CLUSTER_CERTS"
-          value: "/secrets/certs/node"
-        - name: "TRIVET_CLUSTER_CERT_NAME"
-          value: "demo-nodes.$(NAMESPACE).svc"
-        - name: "TRIVET_HTTP_CERTS"
-          value: "/secrets/certs/node"
-        - name: "TRIVET_ALLOWED_HOSTS"
-          value: "localhost,demo,demo.$(NAMESPACE),demo.$(NAMESPACE).svc,demo.$(NAMESPACE).svc.cluster.local"
-        - name: "TRIVET_USERS_FILE"
-          value: "/secrets/users/users.json"
-        - name: "TRIVET_LOG_FORMAT"
-          value: "json"
-        - name: "TRIVET_PUBLIC_URL"
-          value: "https://controller.demo-nodes.$(NAMESPACE).svc:8000"
-        - name: "TRIVET_REPLICAS"
-          value: "3"
-        - name: "TRIVET_PARTITIONS"
-        - name: "TRIVET_MAP_VOTERS"
-          value: "demo-worker-0,demo-worker-1,demo-worker-2"
-        - name: "TRIVET_BOOTSTRAP_WORKERS"
-          valueFrom:
-            configMapKeyRef:
-              key: "workers"
-              name: "demo-bootstrap"
-        - name: "TRIVET_URL"
-          value: "https://demo-worker-0.demo-nodes.$(NAMESPACE).svc:8000,https://controller.demo-nodes.$(NAMESPACE).svc:8000"
-        - name: "TRIVET_CACERT"
-          value: "/secrets/certs/node/ca.crt"
-        - name: "TRIVET_TOKEN"
-          valueFrom:
-            secretKeyRef:
-              key: "token"
-              name: "demo-admin"
-        - name: "TRIVET_REPLACE_AFTER"
-          value: "45s"
-        image: "trivet:1.1.0-SNAPSHOT"
-        imagePullPolicy: "IfNotPresent"
-        lifecycle:
-          preStop:
-            exec:
-              command:
-              - "/trivet/leave"
-              - "300"
-        livenessProbe:
-          exec:
-            command:
-            - "/trivet/alive"
-          failureThreshold: 6
-          periodSeconds: 10
-          timeoutSeconds: 4
-        name: "controller"
-        ports:
-        - containerPort: 8000
-          name: "http"
-        - containerPort: 5701
-          name: "cluster"
-        - containerPort: 5702
-          name: "bus"
-        readinessProbe:
-          failureThreshold: 2
-          httpGet:
-            path: "/health/ready"
-            port: "http"
-            scheme: "HTTPS"
-          periodSeconds: 3
-          timeoutSeconds: 3
-        resources:
-          limits:
-            cpu: "2"
-            memory: "512Mi"
-          requests:
-            cpu: "100m"
-            memory: "512Mi"
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - "ALL"
-          readOnlyRootFilesystem: true
-        startupProbe:
-          exec:
-            command:
-            - "/trivet/alive"
-          failureThreshold: 90
-          periodSeconds: 2
-          timeoutSeconds: 4
-        terminationMessagePolicy: "FallbackToLogsOnError"
-        volumeMounts:
-        - mountPath: "/tmp"
-          name: "tmp"
-        - mountPath: "/secrets/certs/node"
-          name: "certs"
-          readOnly: true
-        - mountPath: "/secrets/users"
-          name: "logins"
-          readOnly: true
-      enableServiceLinks: false
-      hostname: "controller"
-      securityContext:
-        runAsNonRoot: true
-        seccompProfile:
-          type: "RuntimeDefault"
-      subdomain: "demo-nodes"
-      terminationGracePeriodSeconds: 330
-      topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: "controller"
-            app.kubernetes.io/name: "trivet"
-            trivet.io/cluster: "demo"
-        maxSkew: 1
-        topologyKey: "topology.kubernetes.io/zone"
-        whenUnsatisfiable: "ScheduleAnyway"
-      volumes:
-      - emptyDir: {}
-        name: "tmp"
-      - name: "certs"
-        secret:
-          secretName: "demo-certs"
-      - name: "logins"
-        secret:
-          secretName: "demo-logins"
----
-apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
   labels:
@@ -296,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "06f3e902-3df6-3594-8d2d-b41c4e54f078"
+        trivet.io/spec-hash: "ddd35ebb-7842-3145-addf-ba96c0b8f432"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
@@ -317,7 +131,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - args:
-        - "worker"
+        - "server"
         env:
         - name: "NAMESPACE"
           valueFrom:
@@ -361,6 +175,26 @@ spec:
           value: "/machine/zone"
         - name: "TRIVET_POSTGRES_DISK"
           value: "/disk"
+        - name: "TRIVET_REPLICAS"
+          value: "3"
+        - name: "TRIVET_PARTITIONS"
+        - name: "TRIVET_MAP_VOTERS"
+          value: "demo-worker-0,demo-worker-1,demo-worker-2"
+        - name: "TRIVET_BOOTSTRAP_WORKERS"
+          valueFrom:
+            configMapKeyRef:
+              key: "workers"
+              name: "demo-bootstrap"
+        - name: "TRIVET_URL"
+          value: "$(TRIVET_PUBLIC_URL)"
+        - name: "TRIVET_CACERT"
+          value: "/secrets/certs/node/ca.crt"
+        - name: "TRIVET_TOKEN"
+          valueFrom:
+            secretKeyRef:
+              key: "token"
+              name: "demo-admin"
+              optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
         image: "trivet:1.1.0-SNAPSHOT"
@@ -551,21 +385,6 @@ spec:
       resources:
         requests:
           storage: "10Gi"
----
-apiVersion: "policy/v1"
-kind: "PodDisruptionBudget"
-metadata:
-  labels:
-    app.kubernetes.io/name: "trivet"
-    trivet.io/cluster: "demo"
-  name: "demo-controller"
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/component: "controller"
-      app.kubernetes.io/name: "trivet"
-      trivet.io/cluster: "demo"
 ---
 apiVersion: "policy/v1"
 kind: "PodDisruptionBudget"

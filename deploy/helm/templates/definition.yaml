@@ -102,13 +102,19 @@ spec:
                     resources: {{- include "trivet.resources" "512Mi" | nindent 22 }}
                     podTemplate: {{- include "trivet.podTemplate" "worker" | nindent 22 }}
                 controllers:
-                  description: The nodes that manage the cluster map. They store nothing.
+                  description: The controllers manage the cluster map. They run inside the workers, or in separate pods.
                   type: object
                   default: {}
                   properties:
-                    count: {description: The number of controllers., type: integer, minimum: 1, maximum: 9, default: 2}
+                    count:
+                      description: >-
+                        The number of separate controllers. With 0, each worker also runs a controller, which needs
+                        Trivet 1.1. The default is 0, or 2 if the image has a tag such as 1.0.0.
+                      type: integer
+                      minimum: 0
+                      maximum: 9
                     settings:
-                      description: Settings for controllers. They override the settings for all nodes.
+                      description: Settings for controllers, and for workers that run a controller. They override the settings for all nodes.
                       {{- $names := cat (include "trivet.nodeSettings" .) (include "trivet.controllerSettings" .) }}
                       {{- include "trivet.settings" $names | nindent 22 }}
                     resources: {{- include "trivet.resources" "512Mi" | nindent 22 }}

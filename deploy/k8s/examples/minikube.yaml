@@ -5,6 +5,5 @@ metadata: {name: demo}
 spec:
   image: trivet:1.1.0-SNAPSHOT
   workers: {count: 4, spread: Preferred}
-  controllers: {count: 1}
   # Short enough for a demonstration, but longer than the restart of a pod, which should move no replicas.
   settings: {REPLACE_AFTER: 45s}

@@ -34,11 +34,12 @@ record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCal
     ObservedCluster observe() {
         List<Pod> all = objects.list(Pod.class).stream()
                 .filter(pod -> !pod.isMarkedForDeletion())
+                .filter(pod -> cluster.hasSeparateControllers() || !ClusterObjects.isComponent(pod, "controller"))
                 .toList();
         List<WorkerPod> pods = objects.findOwn(StatefulSet.class, cluster.nameOf("worker"))
                 .map(set -> workerPods(set, all))
                 .orElse(List.of());
-        Optional<String> rollout = controllerRollout(all);
+        Optional<String> rollout = cluster.hasSeparateControllers() ? controllerRollout(all) : Optional.empty();
         boolean specFails = specFails(all, pods);
         try {
             ClusterReport report =

@@ -68,6 +68,9 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         Step step = StepPlanner.next(cluster, seen);
         try {
             new StepRunner(cluster, objects, workers, seen.pods()).run(step);
+            if (step.isDone() && !cluster.hasSeparateControllers()) {
+                new ObjectUpdater(cluster, objects, problems).removeReplacedControllers();
+            }
             if (step.isDone() && access == Access.RESTORING) {
                 step = restore.advance(seen.report().orElseThrow(), () -> isEmpty(workers, seen));
             }

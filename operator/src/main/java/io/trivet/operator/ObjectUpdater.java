@@ -75,6 +75,16 @@ record ObjectUpdater(DesiredCluster cluster, ClusterObjects objects, List<String
         }
     }
 
+    /** Call this only while all workers are ready and current. */
+    void removeReplacedControllers() {
+        // The spec is not enough, because Kubernetes may have refused the template with both roles.
+        objects.findOwn(StatefulSet.class, cluster.nameOf("worker"))
+                .map(set ->
+                        set.getSpec().getTemplate().getSpec().getContainers().get(0))
+                .filter(worker -> worker.getArgs().contains("server"))
+                .ifPresent(bothRoles -> objects.applyIf(false, new ClusterManifests(cluster).controllers()));
+    }
+
     /** Kubernetes adds defaults to a claim template, and rounds its size up. */
     private static List<String> disksOf(List<PersistentVolumeClaim> templates) {
         return templates.stream()

@@ -47,7 +47,22 @@ public final class ClusterManifests {
 
     /** The controllers come before the workers, because a new image or setting must prove itself on a controller. */
     public List<HasMetadata> nodes() {
-        ObjectNode values = values();
+        return allNodes().stream()
+                .filter(object -> cluster.hasSeparateControllers() || !isForControllers(object))
+                .toList();
+    }
+
+    /** Returns the objects of separate controllers, even if the spec has no such controllers. */
+    public List<HasMetadata> controllers() {
+        return allNodes().stream().filter(this::isForControllers).toList();
+    }
+
+    private boolean isForControllers(HasMetadata object) {
+        return object.getMetadata().getName().equals(cluster.nameOf("controller"));
+    }
+
+    private List<HasMetadata> allNodes() {
+        ObjectNode values = values().put("controllerCount", cluster.controllerCount());
         values.set("controllerPod", controllerPod());
         values.set("workerPod", workerPod());
         if (cluster.has("/postgres/sidecar")) {
@@ -129,16 +144,19 @@ public final class ClusterManifests {
     }
 
     private JsonNode controllerPod() {
-        int voters = Math.min(cluster.replicationFactor(), 5);
-        ObjectNode values = nodeValues("controller").put("mapVoters", firstWorkers(voters, cluster::workerName));
         List<String> files = new ArrayList<>(List.of("node-pod", "controller-pod"));
+        addControllerRole(files);
+        return pod(nodeValues("controller"), files);
+    }
+
+    private void addControllerRole(List<String> files) {
+        files.add("controller-role");
         if (cluster.has("/sites/tokenSecret")) {
             files.add("site-tokens");
         }
         if (cluster.has("/sites/caSecret")) {
             files.add("site-ca");
         }
-        return pod(values, files);
     }
 
     private JsonNode workerPod() {
@@ -168,6 +186,13 @@ public final class ClusterManifests {
         input.withObject("/workers").remove("count");
         input.withObject("/postgres/sidecar").remove("storage");
         input.withObject("/http").remove("usersSecret");
+        if (!cluster.hasSeparateControllers()) {
+            addControllerRole(files);
+            files.add("both-roles");
+            input.setAll(select("replicationFactor", "controllers", "sites"));
+            input.withObject("/controllers").retain("settings");
+            input.withObject("/sites").retain("tokenSecret", "caSecret");
+        }
         return annotate(pod(values, files), input);
     }
 
@@ -194,6 +219,7 @@ public final class ClusterManifests {
     private ObjectNode nodeValues(String role) {
         ObjectNode values = values(role, spec.get(role + "s"))
                 .put("domain", inPod.domain())
+                .put("mapVoters", firstWorkers(Math.min(cluster.replicationFactor(), 5), cluster::workerName))
                 .put("allowedHosts", String.join(",", inPod.hosts()))
                 .put("certificateSecret", cluster.certificateSecret())
                 .put("probeScheme", cluster.scheme().toUpperCase(Locale.ROOT));
@@ -201,7 +227,9 @@ public final class ClusterManifests {
             values.put("httpCerts", "/secrets/certs/node").put("nodeAuthority", "/secrets/certs/node/ca.crt");
         }
         ArrayNode variables = values.putArray("settings");
-        Stream.of(spec.path("settings"), values.at("/own/settings"))
+        JsonNode ofController =
+                cluster.hasSeparateControllers() ? JSON.missingNode() : spec.at("/controllers/settings");
+        Stream.of(spec.path("settings"), ofController, values.at("/own/settings"))
                 .flatMap(JsonNode::propertyStream)
                 .forEach(setting -> variables
                         .addObject()

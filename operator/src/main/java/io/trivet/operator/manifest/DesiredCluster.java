@@ -25,6 +25,16 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
         return spec.at("/workers/count").asInt();
     }
 
+    /** Release 1.0 cannot run both roles in one node, so the default depends on the image's tag. */
+    int controllerCount() {
+        return spec.at("/controllers/count").asInt(spec.path("image").asText().matches(".*:v?1\\.0\\b.*") ? 2 : 0);
+    }
+
+    /** If false, each worker also runs a controller. */
+    public boolean hasSeparateControllers() {
+        return controllerCount() > 0;
+    }
+
     public int replicationFactor() {
         return spec.path("replicationFactor").asInt();
     }

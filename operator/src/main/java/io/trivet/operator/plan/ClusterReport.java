@@ -18,11 +18,13 @@ public record ClusterReport(
         String id,
         boolean current,
         List<Worker> workers,
-        int moving,
-        int underReplicated,
+        Replication replication,
         int unavailable,
         Optional<String> outage,
         Releases releases) {
+
+    /** The replication factor of the cluster map, and two counts of partitions. */
+    public record Replication(int factor, int moving, int underReplicated) {}
 
     /**
      * @param names those of the live nodes
@@ -76,8 +78,10 @@ public record ClusterReport(
                 status.id(),
                 live.stream().allMatch(versions -> versions.map() <= status.mapVersion()),
                 workers,
-                partitions.moving(),
-                Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count())),
+                new Replication(
+                        status.replicas(),
+                        partitions.moving(),
+                        Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count()))),
                 partitions.unavailable(),
                 partitions.outage(),
                 new Releases(

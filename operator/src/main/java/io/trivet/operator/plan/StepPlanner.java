@@ -31,7 +31,9 @@ public final class StepPlanner {
         this.cluster = cluster;
         this.seen = seen;
         this.pods = seen.pods();
-        this.count = cluster.workerCount();
+        // A lower replication factor may need the workers' restart. A drain before that restart could never end.
+        int factor = seen.report().map(report -> report.replication().factor()).orElse(0);
+        this.count = Math.max(cluster.workerCount(), Math.min(factor, pods.size()));
     }
 
     public static Step next(DesiredCluster cluster, ObservedCluster seen) {
@@ -243,12 +245,14 @@ public final class StepPlanner {
     }
 
     private static Optional<Step> awaitReplicas(ClusterReport report) {
-        if (report.underReplicated() > 0) {
+        ClusterReport.Replication replication = report.replication();
+        if (replication.underReplicated() > 0) {
             return waiting(
-                    "WaitingForReplicas", "Waiting for " + report.underReplicated() + " under-replicated partitions.");
+                    "WaitingForReplicas",
+                    "Waiting for " + replication.underReplicated() + " under-replicated partitions.");
         }
-        return report.moving() > 0
-                ? waiting("WaitingForReplicas", "Waiting for " + report.moving() + " moving partitions.")
+        return replication.moving() > 0
+                ? waiting("WaitingForReplicas", "Waiting for " + replication.moving() + " moving partitions.")
                 : Optional.empty();
     }
 

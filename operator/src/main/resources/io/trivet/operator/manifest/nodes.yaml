@@ -24,7 +24,7 @@ kind: Deployment
 metadata:
   name: <name>-controller
 spec:
-  replicas: <spec.controllers.count>
+  replicas: <controllerCount>
   # An old pod stops only after its replacement is ready.
   strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
   selector: {matchLabels: <labels.controller>}

@@ -1,6 +1,6 @@
 spec:
   containers:
-    - name: controller
+    - name: <role>
       env:
         - {name: TRIVET_SITE_CA, value: /secrets/site-ca/ca.crt}
       volumeMounts:

@@ -1,6 +1,6 @@
 spec:
   containers:
-    - name: controller
+    - name: <role>
       env:
         - {name: TRIVET_SITE_TOKEN_DIR, value: /secrets/site-tokens}
       volumeMounts:

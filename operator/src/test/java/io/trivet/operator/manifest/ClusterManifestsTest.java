@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClusterManifestsTest {
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
+    private static final String SEPARATE = "controllers: {count: 2}\n";
     private static final String LINKED = """
             image: a
             restore: {from: "s3://b/", secret: s3}
@@ -81,7 +82,28 @@ final class ClusterManifestsTest {
     /** If this fails, a new default in the definition or a new formula would restart the workers of every user. */
     @Test
     void aNewOperatorRestartsNoWorker() {
-        assertEquals("8692c850-d2c3-325a-b2f3-7c752690419b", workerHash("{image: a}"));
+        assertEquals("8692c850-d2c3-325a-b2f3-7c752690419b", workerHash(SEPARATE + "image: a"));
+        assertEquals("d3ca9e66-6ff0-3cbb-8727-06ff663ce49a", workerHash("{image: a}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image: "10.1.0.1:5000/trivet:1.1.0"            | server | []
+            image: "trivet:1.1.0", controllers: {count: 1} | worker | [1]
+            image: "trivet:1.0.0"                          | worker | [2]
+            image: "own:1.0.7", controllers: {count: 0}    | server | []
+            """)
+    void theWorkersRunBothRolesUnlessThereAreControllers(String fields, String command, String controllers) {
+        String spec = "{" + fields + "}";
+        assertEquals(
+                List.of(command),
+                workerPod(spec).getSpec().getContainers().get(0).getArgs());
+        assertEquals(
+                controllers,
+                find(Deployment.class, spec)
+                        .map(own -> own.getSpec().getReplicas())
+                        .toList()
+                        .toString());
     }
 
     @ParameterizedTest
@@ -91,8 +113,14 @@ final class ClusterManifestsTest {
             workers: {podTemplate: {metadata: {annotations: {a: b}}}}  | true
             postgres: {sidecar: {settings: {work_mem: 8MB}}}           | true
             http: {hosts: [kv.example.com]}                            | true
+            replicationFactor: 5                                       | true
+            controllers: {settings: {LEADER_ZONES: a}}                 | true
+            controllers: {count: 3}                                    | true
+            sites: {tokenSecret: a}                                    | true
+            sites: {caSecret: a}                                       | true
+            sites: {name: eu, plan: {prefixes: {a/: {}}}}              | false
             workers: {count: 9}                                        | false
-            controllers: {count: 3}                                    | false
+            controllers: {count: 0}                                    | false
             postgres: {sidecar: {storage: 1Ti}}                        | false
             http: {usersSecret: users}                                 | false
             backup: {to: "s3://a", secret: b}                          | false
@@ -105,7 +133,7 @@ final class ClusterManifestsTest {
 
     @Test
     void scalingRestartsNoController() {
-        assertEquals(controllerPod("{image: a}"), controllerPod("{image: a, workers: {count: 9}}"));
+        assertEquals(controllerPod(SEPARATE), controllerPod(SEPARATE + "workers: {count: 9}"));
     }
 
     @Test
@@ -113,6 +141,7 @@ final class ClusterManifestsTest {
         PodTemplateSpec pod = workerPod("""
                 image: a
                 settings: {MAX_WATCHERS: 1, DOWN_AFTER: 9s}
+                controllers: {settings: {MAX_WATCHERS: 3}}
                 workers:
                   settings: {MAX_WATCHERS: 2}
                   podTemplate:
@@ -143,10 +172,17 @@ final class ClusterManifestsTest {
                 http: {tls: false}
                 postgres: {external: {host: "pg-{ordinal}.example.com", port: 6432, passwordSecret: p, caSecret: c}}
                 """;
-        Map<String, String> worker = environment(workerPod(spec));
+        Map<String, String> worker = environment(workerPod(SEPARATE + spec));
         assertEquals("pg-x.example.com", worker.get("TRIVET_POSTGRES_HOST"));
         Configuration.read(new JsonObject(), worker, WorkerVerticle.settings());
-        Configuration.read(new JsonObject(), environment(controllerPod(spec)), ControllerVerticle.settings());
+        Configuration.read(
+                new JsonObject(), environment(controllerPod(SEPARATE + spec)), ControllerVerticle.settings());
+        Configuration.read(
+                new JsonObject(),
+                environment(workerPod(spec)),
+                Stream.concat(WorkerVerticle.settings().stream(), ControllerVerticle.settings().stream())
+                        .distinct()
+                        .toList());
         assertTrue(KUBERNETES
                 .asJson(new ClusterManifests(demo(spec)).networkPolicy())
                 .contains("{\"port\":6432}"));
@@ -166,10 +202,11 @@ final class ClusterManifestsTest {
                 "POSTGRES_PASSWORD",
                 "WRITE_QUORUM",
                 "STOP_TIMEOUT",
+                "DATA_DIR",
                 "CONSOLE_COMMAND",
                 "CONSOLE_FAULT_SERVER",
                 "CONSOLE_FAULT_SERVER_KEY"));
-        Stream.of(workerPod("{image: a}"), workerPod(external), controllerPod(LINKED))
+        Stream.of(workerPod(external), workerPod(LINKED))
                 .flatMap(pod -> environment(pod).keySet().stream())
                 .forEach(variable -> taken.add(variable.replaceFirst("^TRIVET_", "")));
         taken.remove("LOG_FORMAT");
@@ -191,10 +228,10 @@ final class ClusterManifestsTest {
     }
 
     @Test
-    void linkingRestartsOnlyTheControllersAndANewPlanRestartsNothing() {
-        assertEquals(workerPod("{image: a}"), workerPod(LINKED));
-        assertEquals(controllerPod(LINKED), controllerPod(LINKED.replace("us", "asia")));
-        Map<String, String> environment = environment(controllerPod(LINKED));
+    void linkingRestartsOnlySeparateControllersAndANewPlanRestartsNothing() {
+        assertEquals(workerPod(SEPARATE + "image: a"), workerPod(SEPARATE + LINKED));
+        assertEquals(controllerPod(SEPARATE + LINKED), controllerPod(SEPARATE + LINKED.replace("us", "asia")));
+        Map<String, String> environment = environment(controllerPod(SEPARATE + LINKED));
         assertEquals("/secrets/site-tokens", environment.get("TRIVET_SITE_TOKEN_DIR"));
         assertEquals("/secrets/site-ca/ca.crt", environment.get("TRIVET_SITE_CA"));
     }
@@ -251,19 +288,15 @@ final class ClusterManifestsTest {
     }
 
     private static PodTemplateSpec workerPod(String spec) {
-        return find(StatefulSet.class, spec).getSpec().getTemplate();
+        return find(StatefulSet.class, spec).findFirst().orElseThrow().getSpec().getTemplate();
     }
 
     private static PodTemplateSpec controllerPod(String spec) {
-        return find(Deployment.class, spec).getSpec().getTemplate();
+        return find(Deployment.class, spec).findFirst().orElseThrow().getSpec().getTemplate();
     }
 
-    private static <T> T find(Class<T> type, String spec) {
+    private static <T> Stream<T> find(Class<T> type, String spec) {
         return new ClusterManifests(demo(spec))
-                .nodes().stream()
-                        .filter(type::isInstance)
-                        .map(type::cast)
-                        .findFirst()
-                        .orElseThrow();
+                .nodes().stream().filter(type::isInstance).map(type::cast);
     }
 }

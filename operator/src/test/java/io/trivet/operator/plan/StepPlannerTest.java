@@ -53,6 +53,7 @@ final class StepPlannerTest {
             reverse a drain after the leave     | 5 | 5 | w4=draining+empty p4=FOR_REMOVAL+NOT_READY       | UNDRAIN 4
             then restart the worker that left   | 5 | 5 | p4=FOR_REMOVAL+NOT_READY+young                   | RESTART 4
             never update a worker that goes     | 4 | 5 | w4=draining p4=outdated+NOT_READY                | WAIT
+            lower the factor before a drain     | 3 | 5 | factor=5 p4=outdated                             | RESTART 4
             restart the highest                 | 4 | 4 | p1=outdated p2=outdated                          | RESTART 2
             controllers first                   | 4 | 4 | p3=outdated controllers                          | WAIT
             a wrong image stops the rollout     | 4 | 4 | p2=outdated p3=NOT_RUNNING                       | WAIT
@@ -123,7 +124,7 @@ final class StepPlannerTest {
                     "membership": "active", "replicas": 5, "map_voter": true},
                    {"name": "b", "status": "UP", "version": "2", "map_version": 8}]}
                 """).getMap()));
-        assertEquals(3, report.underReplicated());
+        assertEquals(3, report.replication().underReplicated());
         assertFalse(report.current());
         assertEquals(new ClusterReport.Releases("1,2", false), report.releases());
     }
@@ -178,8 +179,10 @@ final class StepPlannerTest {
                 "id",
                 !facts.containsKey("stale"),
                 workers,
-                facts.containsKey("moving") ? 1 : 0,
-                facts.containsKey("missing") ? 1 : 0,
+                new ClusterReport.Replication(
+                        Integer.parseInt(facts.getOrDefault("factor", "3")),
+                        facts.containsKey("moving") ? 1 : 0,
+                        facts.containsKey("missing") ? 1 : 0),
                 0,
                 Optional.ofNullable(facts.get("outage")),
                 new ClusterReport.Releases("1", facts.containsKey("upgraded")));
