@@ -11,8 +11,10 @@ import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.StoreSettings;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class WorkerSettingsTest {
@@ -46,6 +48,14 @@ final class WorkerSettingsTest {
         assertEquals(
                 new StoreSettings.Database("public", false, false),
                 settings.store().database());
+    }
+
+    @Test
+    void aDataDirectoryExcludesAnExternalServer() {
+        JsonObject own = JsonObject.of("NAME", "w1", "DATA_DIR", "/data");
+
+        assertEquals(Optional.of(Path.of("/data")), read(own).postgresDisk());
+        assertThrows(InvalidSettingsException.class, () -> read(own.put("POSTGRES_PORT", 5432)));
     }
 
     @Test

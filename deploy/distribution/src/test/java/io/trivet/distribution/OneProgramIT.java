@@ -1,0 +1,156 @@
+package io.trivet.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.fixture.Waits;
+import io.trivet.local.SingleWorkerCluster;
+import io.trivet.postgres.DirectoryCache;
+import io.trivet.postgres.FileTrees;
+import io.trivet.postgres.OwnPostgres;
+import io.trivet.postgres.PostgresServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code trivet server --dev}: one node with both roles and its own PostgreSQL. */
+class OneProgramIT {
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final SingleWorkerCluster ports = SingleWorkerCluster.onFreePorts();
+    private final List<Process> processes = new ArrayList<>();
+    private Path dataDir;
+
+    @TempDir
+    private Path logs;
+
+    @BeforeEach
+    void createDirectory() throws IOException {
+        dataDir = Files.createTempDirectory(Path.of("/tmp"), "trivet");
+        DirectoryCache.makeWorldReadable(dataDir);
+    }
+
+    @AfterEach
+    void cleanUp() throws IOException {
+        processes.forEach(Process::destroyForcibly);
+        postgres().stopImmediately();
+        FileTrees.delete(dataDir);
+    }
+
+    @Test
+    void theDataSurvivesCrashesAndMistakes() throws Exception {
+        Process node = start(0, dataDir.toString());
+        await(() -> send("PUT", "/v1/kv/plum", "ripe").statusCode() < 300);
+
+        assertExits(15, "Another process of Trivet uses " + dataDir, start(1, dataDir.toString()));
+        assertExits(0, "The settings are valid", start(0, dataDir.toString(), "--check"));
+
+        for (int crashes = 1; crashes <= 2; crashes++) {
+            postgres().kill();
+            String pause = "restarts PostgreSQL after " + crashes + " s";
+            await(() -> log(node).contains(pause) && postgres().isRunning());
+            awaitValue();
+        }
+        assertTrue(send("GET", "/metrics", "").body().matches("(?s).*trivet_postgres_recent_crashes\\S+ [2-9].*"));
+
+        node.destroyForcibly();
+        await(() -> !postgres().isRunning());
+        // A server is left running if the node's helper is killed too.
+        postgres().start(0);
+        Process next = start(0, dataDir.toString());
+        awaitValue();
+        next.destroy();
+        assertExits(143, "", next);
+        assertFalse(postgres().isRunning());
+
+        Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
+        assertExits(2, "PostgreSQL 13, which is not installed", start(0, dataDir.toString(), "--check"));
+    }
+
+    @Test
+    void temporaryDataEndsWithTheNode() throws Exception {
+        Process node = start(0, "");
+        await(() -> log(node).contains("survives no failure. It has no users"));
+        Path temporary = Path.of(log(node).replaceFirst("(?s).*DATA_DIR=([^,]+), .*?Started PostgreSQL.*", "$1"));
+
+        assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
+        assertEquals(200, send("GET", "/", "").statusCode());
+        assertTrue(Files.isDirectory(temporary));
+        node.destroy();
+        assertExits(143, "", node);
+        assertFalse(Files.exists(temporary));
+    }
+
+    private Process start(int port, String directory, String... options) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.trivet.server.NodeMain",
+                "--dev"));
+        words.addAll(List.of(options));
+        ProcessBuilder builder = new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectOutput(logs.resolve(processes.size() + ".log").toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("TRIVET_"));
+        builder.environment()
+                .putAll(Map.of(
+                        "TRIVET_HTTP_PORT",
+                        Integer.toString(ports.httpPort(port)),
+                        "TRIVET_DATA_DIR",
+                        directory,
+                        "TRIVET_LOG_LEVEL",
+                        "info"));
+        Process process = builder.start();
+        processes.add(process);
+        return process;
+    }
+
+    private PostgresServer postgres() {
+        return PostgresServer.in(OwnPostgres.home(dataDir));
+    }
+
+    private HttpResponse<String> send(String method, String path, String body) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.httpPort(0) + path))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private void awaitValue() {
+        await(() -> send("GET", "/v1/kv/plum", "").body().equals("ripe"));
+    }
+
+    private void assertExits(int code, String message, Process process) {
+        await(() -> !process.isAlive());
+        assertEquals(code, process.exitValue(), log(process));
+        assertTrue(log(process).contains(message), log(process));
+    }
+
+    private void await(Callable<Boolean> condition) {
+        Waits.within(VertxRunFixture.LIMIT)
+                .pollInterval(Duration.ofMillis(100))
+                .timeoutMessage(() -> processes.stream().map(this::log).collect(Collectors.joining()))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(condition);
+    }
+
+    private String log(Process process) {
+        return assertDoesNotThrow(() -> Files.readString(logs.resolve(processes.indexOf(process) + ".log")));
+    }
+}
