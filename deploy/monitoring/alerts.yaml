@@ -90,7 +90,7 @@ groups:
           summary: A commit of {{ $labels.node }} takes {{ $value | humanizeDuration }} on average.
           runbook: docs/how-to/monitor.md#trivetdatabaseslow
 
-      # Only workers with the setting POSTGRES_DISK have these metrics.
+      # Only workers with the setting DATA_DIR or POSTGRES_DISK have these metrics.
       - alert: TrivetDiskNearlyFull
         expr: trivet_disk_free_bytes / trivet_disk_size_bytes < 0.15
         for: 5m

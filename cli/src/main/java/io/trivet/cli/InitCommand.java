@@ -154,14 +154,14 @@ final class InitCommand implements Callable<Integer> {
         }
         Path link = defaultClientFile.get();
         try {
-            if (!Files.exists(link)) {
+            if (!add && !Files.exists(link)) {
                 Files.createDirectories(link.getParent());
                 // A link to a deleted directory does not count as existing.
                 Files.deleteIfExists(link);
                 Files.createSymbolicLink(link, clientFile);
                 print("Created %s. Commands without --url now go to this cluster.", link);
             }
-            return Files.isSameFile(link, clientFile);
+            return Files.exists(link) && Files.isSameFile(link, clientFile);
         } catch (IOException failure) {
             print("Cannot create %s (%s). The other files are complete.", link, failure);
             return false;

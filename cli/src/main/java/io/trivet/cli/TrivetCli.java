@@ -163,7 +163,7 @@ public final class TrivetCli {
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
         // These two are not among the commands above, because trivet-quick.jar lacks their libraries.
         root.addSubcommand(new BackupCommand()).addSubcommand(new RestoreCommand());
-        return root.addSubcommand("server", ScriptCommand.describedAs("Runs one worker or controller."))
+        return root.addSubcommand("server", ScriptCommand.describedAs("Runs one node. For development, add --dev."))
                 .addSubcommand(
                         "refill", ScriptCommand.describedAs("Empties a stopped worker, so that the others refill it."))
                 .addSubcommand("local", ScriptCommand.describedAs("Runs a whole cluster on this machine."))

@@ -55,6 +55,12 @@ final class GracefulShutdown {
         return inProgress.get();
     }
 
+    boolean isNeeded(int self, ClusterMap map) {
+        return quorumCheck
+                .objectionToLeaving(self, map, quorumCheck.healthyOthers(self, map))
+                .isPresent();
+    }
+
     private Future<Void> decide(int self, ClusterMap map, WorkerSet healthy) {
         Optional<String> objection = quorumCheck.objectionToLeaving(self, map, quorumCheck.staying(self, healthy));
         if (objection.isEmpty()) {

@@ -33,6 +33,7 @@ final class LeadershipManager {
     private final GracefulShutdown shutdown;
     private Optional<Integer> self = Optional.empty();
     private boolean stopped;
+    private volatile boolean needed;
 
     LeadershipManager(
             ClusterMembership membership,
@@ -60,12 +61,19 @@ final class LeadershipManager {
         self = Optional.of(number);
     }
 
+    /** Whether a quorum needed this worker in the last round. Any thread may call this. */
+    boolean isNeeded() {
+        return needed;
+    }
+
     private void runRound() {
         if (stopped) {
             return;
         }
         scheduler.schedule(INTERVAL_MILLIS, this::runRound);
         Optional<ClusterMap> map = membership.maps().newest();
+        needed = map.filter(newest -> shutdown.isNeeded(self.orElseThrow(), newest))
+                .isPresent();
         if (map.isPresent() && state.storeReport().status() == Status.HEALTHY) {
             runRound(self.orElseThrow(), map.get());
         }

@@ -3,8 +3,10 @@ package io.trivet.worker;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresBinaries;
 import io.trivet.postgres.PostgresException;
+import io.trivet.server.ServerStartup;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.telemetry.Metrics;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the worker's own PostgreSQL, copies its log, and restarts it after a crash. It blocks only its own thread. */
+/** Runs the worker's own PostgreSQL, copies its log, and restarts it after a crash. It never blocks an event loop. */
 final class PostgresSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresSupervisor.class);
     private static final long POLL_MILLIS = 500;
@@ -29,6 +31,7 @@ final class PostgresSupervisor {
     private static final int CONNECTIONS_PER_LANE = 8;
     private static final int SPARE_CONNECTIONS = 12;
 
+    private final Context context = Vertx.currentContext();
     private final Path dataDir;
     private final Map<String, String> settings;
     private final ScheduledExecutorService thread =
@@ -53,8 +56,9 @@ final class PostgresSupervisor {
                 AtomicInteger::get);
     }
 
-    /** Blocks, and fails unless a PostgreSQL that fits the directory is installed. */
-    void checkBinaries() {
+    /** Blocks, and fails unless the directory is usable, and a PostgreSQL that fits it is installed. */
+    void check() {
+        ServerStartup.requireWritable("DATA_DIR", dataDir);
         try {
             OwnPostgres.binaries(dataDir);
         } catch (PostgresException unusable) {
@@ -64,20 +68,24 @@ final class PostgresSupervisor {
 
     /** The first start is not repeated, so that the command that starts the node shows its failure. */
     Future<Void> start() {
-        return onOwnThread(() -> {
+        Runnable first = () -> {
             postgres = Optional.of(OwnPostgres.lock(dataDir));
             startServer();
-        });
+        };
+        return Future.fromCompletionStage(CompletableFuture.runAsync(first, thread), context)
+                .recover(wrapped -> Future.failedFuture(Objects.requireNonNullElse(wrapped.getCause(), wrapped)));
     }
 
+    /** Interrupts a start, because a recovery may take minutes. */
     Future<Void> stop() {
-        return onOwnThread(() -> {
-            try {
-                postgres.ifPresent(OwnPostgres::close);
-            } finally {
-                thread.shutdownNow();
-            }
-        });
+        thread.shutdownNow();
+        return context.executeBlocking(
+                () -> {
+                    thread.awaitTermination(1, TimeUnit.MINUTES);
+                    postgres.ifPresent(OwnPostgres::close);
+                    return null;
+                },
+                false);
     }
 
     /** Says why the server is not running. Any thread may call this. */
@@ -94,8 +102,14 @@ final class PostgresSupervisor {
     }
 
     private void watch() {
-        boolean running = postgres.orElseThrow().isRunning();
-        postgres.orElseThrow().takeLog().forEach(line -> LOG.info("PostgreSQL: {}", line));
+        boolean running = true;
+        try {
+            running = postgres.orElseThrow().isRunning();
+            postgres.orElseThrow().takeLog().forEach(line -> LOG.info("PostgreSQL: {}", line));
+        } catch (PostgresException failure) {
+            // The server may be healthy, for example if this process has too many open files.
+            LOG.warn("Cannot watch PostgreSQL: {}", failure.getMessage());
+        }
         if (binaries.modifiedAt() != binariesModifiedAt) {
             binariesModifiedAt = binaries.modifiedAt();
             // All machines may get an update at the same time, so an automatic restart could stop the cluster.
@@ -131,10 +145,5 @@ final class PostgresSupervisor {
             }
         };
         thread.schedule(guarded, millis, TimeUnit.MILLISECONDS);
-    }
-
-    private Future<Void> onOwnThread(Runnable step) {
-        return Future.fromCompletionStage(CompletableFuture.runAsync(step, thread), Vertx.currentContext())
-                .recover(wrapped -> Future.failedFuture(Objects.requireNonNullElse(wrapped.getCause(), wrapped)));
     }
 }

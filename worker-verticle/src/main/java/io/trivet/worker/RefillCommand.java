@@ -148,17 +148,17 @@ public final class RefillCommand implements Callable<Integer> {
     /** Returns whether the unit was running. */
     private boolean stopUnit() throws IOException, InterruptedException {
         saved = readSavedMap();
-        boolean running = systemctl("is-active");
+        boolean running = new SystemdUnit(unit).isStarted();
         if (running
                 && saved.flatMap(SavedMap::map)
                         .filter(map -> map.replicationFactor() == 1)
                         .isPresent()) {
             throw new IllegalStateException(RefillQuorumCheck.ONE_REPLICA);
         }
+        // The node must not stay stopped while the question is open.
+        confirm("This stops " + unit + ", and gives its worker an empty database.");
         print("Stopping " + unit + ".");
-        if (!systemctl("stop")) {
-            throw new IllegalStateException("the unit did not stop. Check --unit, and run this command as root");
-        }
+        new SystemdUnit(unit).stop();
         return running;
     }
 
@@ -168,16 +168,7 @@ public final class RefillCommand implements Callable<Integer> {
                 ? Future.succeededFuture()
                 : membership.leave().otherwiseEmpty());
         print("Starting " + unit + ".");
-        return systemctl("start");
-    }
-
-    /** The unit's own time limits end the wait. */
-    private boolean systemctl(String action) throws IOException, InterruptedException {
-        return new ProcessBuilder("systemctl", "--quiet", action, "--", unit)
-                        .inheritIO()
-                        .start()
-                        .waitFor()
-                == 0;
+        return new SystemdUnit(unit).start();
     }
 
     /** Does not open the database, which may be damaged, or of a version that is no longer installed. */
@@ -209,11 +200,9 @@ public final class RefillCommand implements Callable<Integer> {
     private void checkAndConfirm(String effect) {
         print("Checking that the other workers have all keys.");
         onLoop(() -> observeCluster().compose(joined -> awaitQuorum()));
-        if (!confirmed) {
-            confirm(effect);
-            // A worker may have failed while the question was open.
-            onLoop(this::awaitQuorum);
-        }
+        confirm("They have a quorum for every partition. This " + effect + ".");
+        // A worker may have failed while the question was open.
+        onLoop(this::awaitQuorum);
     }
 
     private Future<Void> observeCluster() {
@@ -255,13 +244,17 @@ public final class RefillCommand implements Callable<Integer> {
     }
 
     private void confirm(String effect) {
+        if (confirmed) {
+            return;
+        }
         String name = settings.server().name();
-        print("They have a quorum for every partition. This " + effect + ".");
+        print(effect);
         print("Type " + name + " to continue:");
         Scanner input = new Scanner(System.in, StandardCharsets.UTF_8);
         if (!input.hasNextLine() || !input.nextLine().strip().equals(name)) {
             throw new IllegalStateException("you did not confirm. Type the worker's name, or pass --yes");
         }
+        confirmed = true;
     }
 
     private <T> T onLoop(Supplier<Future<T>> step) {

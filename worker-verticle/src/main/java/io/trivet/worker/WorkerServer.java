@@ -68,7 +68,7 @@ final class WorkerServer implements NodeServer, LineageSource {
     private Optional<PostgresLogin> login = Optional.empty();
     private Optional<WorkerDatabase> database = Optional.empty();
     private volatile Optional<WorkerState> workerState = Optional.empty();
-    private Optional<LeadershipManager> leadership = Optional.empty();
+    private volatile Optional<LeadershipManager> leadership = Optional.empty();
     private String lastOpenError = "";
     private int number = UNNUMBERED;
     private boolean lineageConfirmed;
@@ -106,6 +106,11 @@ final class WorkerServer implements NodeServer, LineageSource {
     }
 
     @Override
+    public boolean isNeeded() {
+        return leadership.filter(LeadershipManager::isNeeded).isPresent();
+    }
+
+    @Override
     public Future<?> loadFiles() {
         return loadLogin().compose(loaded -> gateway.loadFiles());
     }
@@ -120,7 +125,8 @@ final class WorkerServer implements NodeServer, LineageSource {
         ownPostgres
                 .map(PostgresSupervisor::start)
                 .orElseGet(Future::succeededFuture)
-                .onFailure(exit::startFailed)
+                // Ctrl-C also ends PostgreSQL's tools. The node's stop then cancels this timer, and cleans up.
+                .onFailure(cause -> vertx.setTimer(OPEN_RETRY_MILLIS, timer -> exit.startFailed(cause)))
                 .onSuccess(running -> {
                     settings.postgresDisk().ifPresent(disk -> DiskMetrics.start(vertx, gateway.metrics(), disk));
                     openDatabase();
@@ -129,7 +135,7 @@ final class WorkerServer implements NodeServer, LineageSource {
 
     private Future<PostgresLogin> loadLogin() {
         return vertx.executeBlocking(() -> {
-                    ownPostgres.ifPresent(PostgresSupervisor::checkBinaries);
+                    ownPostgres.ifPresent(PostgresSupervisor::check);
                     return new PostgresLogin(settings.postgres());
                 })
                 .map(loaded -> {

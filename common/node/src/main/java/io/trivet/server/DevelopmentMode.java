@@ -35,6 +35,11 @@ final class DevelopmentMode {
         return settings;
     }
 
+    /** As the controller of a real cluster, this node would lower the number of replicas to one. */
+    boolean hasClusterPort() {
+        return !value("CLUSTER_PORT").equals(Optional.of("off"));
+    }
+
     /** Blocks until the node is ready. */
     void greet(GatewayServer node, PrintWriter out) throws InterruptedException {
         while (!node.problems().isEmpty()) {
@@ -53,7 +58,7 @@ final class DevelopmentMode {
                 Press Ctrl-C to stop it.
                 """,
                 node.localUrl(),
-                isAnySet("USERS_FILE", "TOKEN", "OPERATOR_TOKEN")
+                isAnySet("USERS_FILE", "OPERATOR_TOKEN") || settings.containsKey("TOKEN")
                         ? ""
                         : " It has no users, so every client may do everything.",
                 dataDir.equals(temporary)

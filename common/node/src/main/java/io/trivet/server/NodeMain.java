@@ -73,7 +73,8 @@ public final class NodeMain implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Only checks the settings and the files that they name. The node may be running.")
+            description = "Only checks the settings and the files that they name. Run it as the node's user."
+                    + " The node may be running.")
     private boolean check;
 
     @Option(names = "--config", paramLabel = "FILE", description = "A JSON file with the node's settings.")
@@ -115,6 +116,9 @@ public final class NodeMain implements Callable<Integer> {
         }
         Deployable verticle = createVerticle();
         development = dev ? Optional.of(new DevelopmentMode(readSettings())) : Optional.empty();
+        if (development.filter(DevelopmentMode::hasClusterPort).isPresent()) {
+            throw wrongUsage("A node with --dev cannot join other nodes. Remove CLUSTER_PORT, or leave out --dev.");
+        }
         DeploymentOptions deployment = new DeploymentOptions()
                 .setConfig(development.map(DevelopmentMode::settings).orElseGet(this::readSettings));
         Vertx vertx = Vertx.vertx(new VertxOptions()
@@ -131,9 +135,11 @@ public final class NodeMain implements Callable<Integer> {
         }
         if (verticle instanceof NodeVerticle node) {
             if (development.isPresent()) {
-                development.get().greet(node.gateway(), spec.commandLine().getOut());
+                development
+                        .get()
+                        .greet(node.server().gateway(), spec.commandLine().getOut());
             }
-            SystemdNotifier.follow(node.gateway());
+            SystemdNotifier.follow(node.server());
         }
         return 0;
     }
@@ -199,7 +205,7 @@ public final class NodeMain implements Callable<Integer> {
         try {
             deployed.otherwiseEmpty().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             if (deployed.succeeded() && verticle instanceof NodeVerticle node) {
-                node.gateway().leaveBeforeStop().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
+                node.server().gateway().leaveBeforeStop().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             }
             vertx.close().await(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES);
             development.ifPresent(mode -> mode.deleteTemporaryData(vertx.fileSystem()));

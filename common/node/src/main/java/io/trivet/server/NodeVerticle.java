@@ -6,6 +6,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
+import java.util.concurrent.Executors;
 
 /** Reads a node's settings, and runs its {@link NodeServer}. */
 public abstract class NodeVerticle extends VerticleBase {
@@ -17,7 +18,7 @@ public abstract class NodeVerticle extends VerticleBase {
 
     @Override
     public final Future<?> start() {
-        return load().compose(loaded -> server.start());
+        return load(readConfiguration()).compose(loaded -> server.start());
     }
 
     @Override
@@ -29,16 +30,23 @@ public abstract class NodeVerticle extends VerticleBase {
     Deployable checkOnly() {
         return checking -> {
             init(checking.owner(), checking);
-            return load();
+            Configuration configuration = readConfiguration();
+            return load(configuration)
+                    .compose(loaded -> vertx.executeBlocking(
+                            Executors.callable(() -> ServerStartup.checkMachine(ServerSettings.read(configuration)))));
         };
     }
 
-    private Future<?> load() {
-        server = createServer(ServerStartup.readConfiguration(vertx, config(), System.getenv(), settingGroups()));
+    private Configuration readConfiguration() {
+        return ServerStartup.readConfiguration(vertx, config(), System.getenv(), settingGroups());
+    }
+
+    private Future<?> load(Configuration configuration) {
+        server = createServer(configuration);
         return server.loadFiles();
     }
 
-    GatewayServer gateway() {
-        return server.gateway();
+    NodeServer server() {
+        return server;
     }
 }

@@ -7,6 +7,11 @@ import io.trivet.settings.SettingGroup;
 import io.trivet.telemetry.Logging;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -31,6 +36,39 @@ public final class ServerStartup {
         Logging.configure(logs.format(), logs.level());
         LOG.info("settings: {}", logs.shownSettings());
         return configuration;
+    }
+
+    /** Blocks, and finds mistakes that a start notices only when it opens the ports and the audit log. */
+    static void checkMachine(ServerSettings settings) {
+        Map.of(
+                        "HTTP_HOST",
+                        settings.http().host(),
+                        "CLUSTER_HOST",
+                        settings.cluster().host())
+                .forEach((name, host) -> {
+                    try (ServerSocket probe = new ServerSocket()) {
+                        probe.bind(new InetSocketAddress(host, 0));
+                    } catch (IOException e) {
+                        throw new InvalidSettingsException(
+                                List.of(name + "=" + host + " is not an address of this machine."));
+                    }
+                });
+        settings.logs()
+                .audit()
+                .filter(audit -> !audit.usesStandardOutput())
+                .ifPresent(audit -> requireWritable("AUDIT_FILE", audit.file()));
+    }
+
+    /** Blocks, and fails unless this process may change or create the path. */
+    public static void requireWritable(String setting, Path path) {
+        Path existing = path.toAbsolutePath();
+        while (!Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        if (!Files.isWritable(existing)) {
+            throw new InvalidSettingsException(List.of(
+                    setting + "=" + path + " is unusable, because this user cannot write to " + existing + "."));
+        }
     }
 
     /** Logs one line for each mistake of the operator. Only an unexpected failure gets a stack trace. */

@@ -24,7 +24,8 @@ final class SystemdNotifier {
     private SystemdNotifier() {}
 
     /** Returns at once if systemd does not ask for reports. Otherwise it runs until the process ends. */
-    static void follow(GatewayServer node) throws InterruptedException {
+    static void follow(NodeServer server) throws InterruptedException {
+        GatewayServer node = server.gateway();
         String reported = "";
         boolean started = false;
         long joined = 0;
@@ -32,6 +33,7 @@ final class SystemdNotifier {
         while (System.getenv("NOTIFY_SOCKET") != null) {
             String problems = String.join("; ", node.problems());
             String status = problems.isEmpty() ? "Ready" : "Not ready: " + problems.replace('\n', ' ');
+            status += server.isNeeded() ? "; " + NodeServer.NEEDED : "";
             joined += node.hasJoined() ? 1 : 0;
             withoutQuorum = node.lacksQuorum() ? withoutQuorum + 1 : 0;
             if (!started

@@ -90,7 +90,7 @@ public final class OwnPostgres implements AutoCloseable {
             // On a full disk, PostgreSQL cannot log the reason.
             throw files.home().toFile().getUsableSpace() < FULL_BELOW_BYTES
                     ? new PostgresException("Cannot start PostgreSQL, because the disk of " + files.home()
-                            + " is full. Enlarge it, or delete other files. Never delete a file in that directory.")
+                            + " is full. Enlarge the disk, or delete files outside DATA_DIR.")
                     : failure;
         }
         exitWatcher = server.process()

@@ -131,7 +131,7 @@ public record PostgresBinaries(Path home) {
     /** Returns the major version, for example 17. */
     public int version() {
         String output = SystemCommand.of(tool("postgres"), "--version").run("Cannot run PostgreSQL on this machine");
-        return Integer.parseInt(output.replaceFirst("(?s)^\\D*(\\d+).*", "$1"));
+        return Integer.parseInt(output.replaceFirst("(?s).*?\\(PostgreSQL\\) (\\d+).*", "$1"));
     }
 
     /** An operating system and CPU architecture, as Java's system properties name them. */

@@ -41,7 +41,7 @@ public record AuditSettings(Path file, long fileBytes, int files) {
                         new AuditSettings(file, configuration.get(AUDIT_FILE_SIZE), configuration.get(AUDIT_FILES)));
     }
 
-    boolean usesStandardOutput() {
+    public boolean usesStandardOutput() {
         return file.toString().equals("stdout");
     }
 
