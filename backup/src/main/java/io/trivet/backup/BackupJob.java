@@ -12,6 +12,7 @@ import io.trivet.backup.storage.PendingFile;
 import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetClient;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public final class BackupJob {
     private final ProgressListener progress;
     private volatile PendingFile pending;
     private boolean committing;
+    private Optional<JsonObject> users = Optional.empty();
 
     public BackupJob(Vertx vertx, TrivetClient client, String prefix, ProgressListener progress) {
         this.vertx = vertx;
@@ -65,6 +67,11 @@ public final class BackupJob {
         return stored;
     }
 
+    /** Reads the users of the cluster, so that {@link #run} saves them too. */
+    public void includeUsers() {
+        users = Optional.of(client.admin().users().await().getJsonObject("cluster"));
+    }
+
     /** Discards the unfinished file. A shutdown hook can call this method while the job runs. */
     public void abort() throws IOException {
         PendingFile file = pending;
@@ -83,7 +90,7 @@ public final class BackupJob {
             throw BackupException.ofStorage("Cannot write to " + target, failure);
         }
         try (FrameSpool spool = new FrameSpool(temporaryDirectory)) {
-            BackupHeader header = receive(spool);
+            BackupHeader header = receive(spool).withUsers(users);
             return write(spool, header, target.fileFor(header.moment(), prefix));
         } catch (IOException failure) {
             throw BackupException.ofStorage("Cannot write a temporary file in " + temporaryDirectory, failure)

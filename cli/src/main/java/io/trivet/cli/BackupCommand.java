@@ -53,6 +53,9 @@ final class BackupCommand extends ClientCommand {
             description = "Needs room for an uncompressed copy. Default: the target's directory, or TMPDIR for S3.")
     private Path temporaryDirectory;
 
+    @Option(names = "--users", description = "Also saves the users of the cluster. This needs an operator.")
+    private boolean users;
+
     @Override
     int run() {
         if (to == null) {
@@ -70,6 +73,9 @@ final class BackupCommand extends ClientCommand {
                 : target.folder().directory().orElseGet(BackupCommand::systemTemporaryDirectory);
         StoredBackup stored = BackupOutput.run(streams, progress -> {
             BackupJob job = new BackupJob(vertx, client, prefix, progress);
+            if (users) {
+                job.includeUsers();
+            }
             Runtime.getRuntime().addShutdownHook(new Thread(() -> abortBriefly(job)));
             return job.run(target, temporary, keep == null ? 0 : keep);
         });

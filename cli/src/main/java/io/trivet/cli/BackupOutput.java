@@ -102,6 +102,7 @@ final class BackupOutput implements ProgressListener {
                 .row("Prefix", header.prefix().isEmpty() ? "none: all keys" : header.prefix())
                 .row("Keys", count(contents.keys()))
                 .row("Size", size(backup.fileBytes()) + ", for " + size(contents.valueBytes()) + " of values")
+                .row("Users", header.users().isPresent() ? "included" : "not included")
                 .row("Cluster id", header.clusterId())
                 .row("Release", header.release())
                 .print(streams);

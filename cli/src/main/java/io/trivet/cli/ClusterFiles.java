@@ -123,7 +123,8 @@ record ClusterFiles(Path path) {
                         User.of(name, role, Optional.empty(), Optional.empty()),
                         List.of(StoredToken.of(token, expiry)),
                         Optional.empty(),
-                        OidcNames.NONE));
+                        OidcNames.NONE,
+                        role == UserRole.OPERATOR));
         AtomicFiles.replace(path.resolve(name + ".token"), token + "\n", FOR_NODES);
     }
 

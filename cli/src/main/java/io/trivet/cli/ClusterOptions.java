@@ -82,6 +82,11 @@ final class ClusterOptions {
         return CommandSpec.forAnnotatedObject(new ClusterOptions()).findOption(name);
     }
 
+    /** Ignores TRIVET_URL, which scripts for release 1.0.0 set while 'trivet users' changes a file. */
+    boolean namesCluster(Map<String, String> environment) {
+        return url != null || tokenFile != null;
+    }
+
     boolean json() {
         return format == Format.JSON;
     }

@@ -1,11 +1,13 @@
 package io.trivet.cli;
 
 import io.trivet.backup.BackupException;
+import io.trivet.backup.BackupSource;
 import io.trivet.backup.RestoreCounts;
 import io.trivet.backup.RestoreCounts.Fate;
 import io.trivet.backup.RestoreJob;
 import io.trivet.backup.RestoreOptions;
 import io.trivet.backup.RestoreOptions.Existing;
+import io.trivet.backup.StoredBackup;
 import io.trivet.backup.storage.BackupLocation;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -49,12 +51,19 @@ final class RestoreCommand extends ClientCommand {
     @Option(names = "--dry-run", description = "Only reports what would happen.")
     private boolean dryRun;
 
+    @Option(names = "--users", description = "Restores the users of the cluster instead of the keys.")
+    private boolean users;
+
     @Override
     int run() {
         if (skip.contains("")) {
             throw CliFailure.usage("--skip must not be empty, because it would leave out every key.");
         }
         BackupLocation location = BackupLocation.parse(source, System.getenv());
+        if (users) {
+            return restoreUsers(BackupOutput.run(
+                    streams, progress -> BackupSource.of(location, prefix).verify(entry -> {}, progress)));
+        }
         RestoreOptions options = new RestoreOptions(prefix, skip, existing, dryRun);
         RestoreJob.Result result =
                 BackupOutput.run(streams, progress -> new RestoreJob(vertx, client, options, progress).run(location));
@@ -71,6 +80,28 @@ final class RestoreCommand extends ClientCommand {
             throw BackupOutput.withExitCode(failure);
         }
         return 0;
+    }
+
+    private int restoreUsers(StoredBackup backup) {
+        JsonObject saved = backup.contents()
+                .header()
+                .users()
+                .orElseThrow(
+                        () -> CliFailure.usage(backup.path() + " was saved without --users. Nothing was changed."));
+        JsonObject current = client.admin().users().await();
+        long version = current.getLong("version");
+        if (version > 0 && existing != Existing.OVERWRITE && !saved.equals(current.getJsonObject("cluster"))) {
+            throw new CliFailure(
+                    CliFailure.CONDITION_FAILED,
+                    "The cluster has other users. Nothing was changed. '--existing overwrite' replaces them,"
+                            + " which can bring back removed users and revoked tokens.");
+        }
+        if (!dryRun) {
+            client.admin().replaceUsers(saved, version).await();
+        }
+        return done(
+                JsonObject.of("backup", BackupOutput.json(backup), "dry_run", dryRun),
+                dryRun ? "This was a dry run. Nothing was changed." : "Restored the users, and no keys.");
     }
 
     private void tellFurtherVersions(RestoreJob.Result result) {

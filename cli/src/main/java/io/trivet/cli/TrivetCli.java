@@ -90,6 +90,9 @@ public final class TrivetCli {
             if (command instanceof ClientCommand remote) {
                 return remote.execute(runtime, environment, streams);
             }
+            if (path.size() > 1 && path.get(1).getCommand() instanceof UsersCommand users) {
+                users.useRuntime(runtime, environment);
+            }
             return command instanceof BackupFileCommand offline
                     ? offline.execute(streams)
                     : parser.getExecutionStrategy().execute(parser.getParseResult());

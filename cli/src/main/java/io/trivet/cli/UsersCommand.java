@@ -1,14 +1,18 @@
 package io.trivet.cli;
 
+import io.trivet.api.TrivetException;
 import io.trivet.auth.KeyPrefixes;
 import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.User;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UserRole;
+import io.trivet.auth.UsersEditor;
 import io.trivet.auth.UsersFileEditor;
 import io.trivet.auth.UsersFileException;
+import io.trivet.auth.UsersJson;
 import io.trivet.certs.AtomicFiles;
+import io.trivet.client.TrivetClient;
 import io.trivet.core.data.Bytes;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +22,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -32,16 +37,18 @@ import picocli.CommandLine.TypeConversionException;
 /** The command {@code trivet users}. A new token is alone on standard output, so that scripts can capture it. */
 @Command(
         name = "users",
-        description = "Manages users and tokens in a file. Nodes read that file through their setting USERS_FILE.",
+        description = "Manages users and tokens in a running cluster (--cluster), or in a users file.",
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ${COMMAND-FULL-NAME} add ada --role operator",
-            "  ${COMMAND-FULL-NAME} add shop --role client --read shop/ --write shop/",
-            "  ${COMMAND-FULL-NAME} add us --role site",
+            "  ${COMMAND-FULL-NAME} add admin --role operator --emergency --file users.json",
+            "  ${COMMAND-FULL-NAME} add shop --cluster --role client --read shop/ --write shop/",
+            "  ${COMMAND-FULL-NAME} list --cluster",
             "  ${COMMAND-FULL-NAME} add --help"
         })
 final class UsersCommand {
+    private static final Path DEFAULT_FILE = Path.of("users.json");
+
     @Spec
     private CommandSpec spec;
 
@@ -49,54 +56,113 @@ final class UsersCommand {
             names = "--file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The users file. Default: users.json.")
-    private Path file = Path.of("users.json");
+            description = "Uses a users file. The default without a cluster is users.json.")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--cluster",
+            scope = ScopeType.INHERIT,
+            description = "Uses the running cluster. This is the default with --url or a client file.")
+    private boolean inCluster;
+
+    private CliRuntime runtime;
+    private Map<String, String> environment;
+
+    void useRuntime(CliRuntime runtime, Map<String, String> environment) {
+        this.runtime = runtime;
+        this.environment = environment;
+    }
 
     @Command(description = "Adds a user, and prints the user's first token.")
-    int add(@Mixin NewUser options, @Mixin TokenExpiry expiry) {
-        return reportFailure(() -> {
+    int add(@Mixin NewUser options, @Mixin TokenExpiry expiry, @Mixin ClusterOptions cluster) {
+        return change(cluster, editor -> {
             UserEntry entry = options.toEntry();
             if (options.noToken || !entry.oidc().equals(OidcNames.NONE)) {
-                editor().add(entry);
+                editor.add(entry);
             } else {
-                issue(expiry, token -> editor().add(entry.withTokens(List.of(token))));
+                issue(expiry, token -> editor.add(entry.withTokens(List.of(token))));
             }
             note("Added " + describe(entry.user()) + ".");
         });
     }
 
+    @Command(description = "Replaces the role and the prefixes of a user. The tokens stay valid.")
+    int set(@Mixin Permissions permissions, @Mixin ClusterOptions cluster) {
+        return change(cluster, editor -> {
+            editor.setPermissions(permissions.toUser());
+            note("Changed " + describe(permissions.toUser()) + ".");
+        });
+    }
+
     @Command(description = "Prints a new token for a user. Earlier tokens stay valid.")
-    int token(@Parameters(paramLabel = "NAME") String name, @Mixin TokenExpiry expiry) {
-        return reportFailure(() -> issue(expiry, token -> editor().addToken(name, token)));
+    int token(@Parameters(paramLabel = "NAME") String name, @Mixin TokenExpiry expiry, @Mixin ClusterOptions cluster) {
+        return change(cluster, editor -> issue(expiry, token -> editor.addToken(name, token)));
     }
 
     @Command(description = "Revokes one token of a user.")
     int revoke(
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "TOKEN_ID", description = "The id that 'list' shows.") String id) {
-        return reportFailure(() -> {
-            editor().revokeToken(name, id);
-            note("Revoked the token " + id + ". Give the new " + file + " to every node.");
+            @Parameters(paramLabel = "TOKEN_ID", description = "The id that 'list' shows.") String id,
+            @Mixin ClusterOptions cluster) {
+        return change(cluster, editor -> {
+            editor.revokeToken(name, id);
+            note("Revoked the token " + id + ".");
         });
     }
 
     @Command(description = "Removes a user with all tokens.")
-    int remove(@Parameters(paramLabel = "NAME") String name) {
-        return reportFailure(() -> {
-            editor().remove(name);
-            note("Removed " + name + ". Give the new " + file + " to every node.");
+    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin ClusterOptions cluster) {
+        return change(cluster, editor -> {
+            editor.remove(name);
+            note("Removed " + name + ".");
         });
     }
 
     @Command(description = "Shows the users, their permissions and the ids of their tokens.")
-    int list() {
-        return reportFailure(() -> editor().read().forEach(this::printEntry));
+    int list(@Mixin ClusterOptions cluster) {
+        return run(cluster, editor -> {
+            if (cluster.json()) {
+                print(UsersJson.toJson(editor.read()).encode());
+            } else {
+                editor.read().forEach(this::printEntry);
+            }
+        });
     }
 
-    private int reportFailure(Runnable command) {
+    private int change(ClusterOptions cluster, Consumer<UsersEditor> command) {
+        return run(cluster, editor -> {
+            command.accept(editor);
+            if (editor instanceof UsersFileEditor) {
+                note("Only " + file.orElse(DEFAULT_FILE) + " has changed. Give it to every node."
+                        + " The users of a running cluster take precedence; change those with --cluster.");
+            }
+        });
+    }
+
+    private void runInCluster(ClusterOptions cluster, Consumer<UsersEditor> command) {
+        TrivetClient client = TrivetClient.create(runtime.vertx(), cluster.toClientOptions(environment));
         try {
-            command.run();
+            command.accept(new ClusterUsersEditor(runtime.vertx(), client.admin()));
+        } catch (TrivetException failure) {
+            throw CliFailure.of(failure);
+        } finally {
+            client.close().await();
+        }
+    }
+
+    private int run(ClusterOptions cluster, Consumer<UsersEditor> command) {
+        try {
+            if (inCluster && file.isPresent()) {
+                throw new IllegalArgumentException("--file excludes --cluster");
+            } else if (inCluster || file.isEmpty() && cluster.namesCluster(environment)) {
+                runInCluster(cluster, command);
+            } else {
+                command.accept(new UsersFileEditor(file.orElse(DEFAULT_FILE), AtomicFiles::replace));
+            }
             return 0;
+        } catch (CliFailure failure) {
+            note(failure.getMessage());
+            return failure.exitCode();
         } catch (UsersFileException failure) {
             note(failure.getMessage());
             return CliFailure.LOCAL;
@@ -107,7 +173,7 @@ final class UsersCommand {
     }
 
     private void printEntry(UserEntry entry) {
-        print(describe(entry.user()));
+        print(describe(entry.user()) + (entry.emergency() ? ", for emergencies" : ""));
         entry.commonName().ifPresent(name -> print("  certificate " + name));
         entry.oidc().subjects().forEach(name -> print("  OIDC subject " + name));
         entry.oidc().groups().forEach(name -> print("  OIDC group " + name));
@@ -118,8 +184,7 @@ final class UsersCommand {
         String token = StoredToken.randomToken();
         StoredToken stored = StoredToken.of(token, expiry.toInstant());
         store.accept(stored);
-        note("The " + describe(stored) + ". Save it now, because " + file
-                + " has only its hash. Give the new file to every node.");
+        note("The " + describe(stored) + ". Save it now, because only its hash is stored.");
         print(token);
     }
 
@@ -140,10 +205,6 @@ final class UsersCommand {
         return keys.equals(KeyPrefixes.NONE) ? "no keys" : "'" + String.join("' and '", keys.texts()) + "'";
     }
 
-    private UsersFileEditor editor() {
-        return new UsersFileEditor(file, AtomicFiles::replace);
-    }
-
     private void print(String line) {
         spec.commandLine().getOut().println(line);
     }
@@ -152,7 +213,7 @@ final class UsersCommand {
         spec.commandLine().getErr().println(line);
     }
 
-    static final class NewUser {
+    static class Permissions {
         @Parameters(paramLabel = "NAME")
         private String name;
 
@@ -169,6 +230,19 @@ final class UsersCommand {
         @Option(names = "--write", paramLabel = "PREFIX", description = "Allows writing these keys, but not reading.")
         private List<String> write;
 
+        User toUser() {
+            return User.of(name, UserRole.parse(role), prefixes(read), prefixes(write));
+        }
+
+        private static Optional<List<String>> prefixes(List<String> given) {
+            if (given != null && given.stream().anyMatch(prefix -> prefix.endsWith("*"))) {
+                throw new IllegalArgumentException("prefixes have no wildcards; omit the *, and use '' for all keys");
+            }
+            return Optional.ofNullable(given);
+        }
+    }
+
+    static final class NewUser extends Permissions {
         @Option(names = "--common-name", paramLabel = "CN", description = "Accepts client certificates with this name.")
         private Optional<String> commonName = Optional.empty();
 
@@ -187,19 +261,11 @@ final class UsersCommand {
         @Option(names = "--no-token", description = "Creates no token.")
         private boolean noToken;
 
-        UserEntry toEntry() {
-            return new UserEntry(
-                    User.of(name, UserRole.parse(role), prefixes(read), prefixes(write)),
-                    List.of(),
-                    commonName,
-                    new OidcNames(subjects, groups));
-        }
+        @Option(names = "--emergency", description = "Marks an operator in the file whom the cluster cannot remove.")
+        private boolean emergency;
 
-        private static Optional<List<String>> prefixes(List<String> given) {
-            if (given != null && given.stream().anyMatch(prefix -> prefix.endsWith("*"))) {
-                throw new IllegalArgumentException("prefixes have no wildcards; omit the *, and use '' for all keys");
-            }
-            return Optional.ofNullable(given);
+        UserEntry toEntry() {
+            return new UserEntry(toUser(), List.of(), commonName, new OidcNames(subjects, groups), emergency);
         }
     }
 

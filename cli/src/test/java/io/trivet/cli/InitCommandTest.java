@@ -88,6 +88,7 @@ final class InitCommandTest {
                 .orElseThrow();
 
         assertEquals(role, entry.user().role().text());
+        assertEquals(name.equals("admin"), entry.emergency());
         assertEquals(
                 StoredToken.hash(files(out).get(name + ".token").strip()),
                 entry.tokens().get(0).sha256());

@@ -108,7 +108,9 @@ final class UsersCommandTest {
         "add (token) --role client, 2, a name must",
         "token shop --expires 2020-01-01, 2, future date",
         "token shop --expires soon, 2, future date",
-        "token nobody, 1, has no user",
+        "add a --role client --emergency, 2, only an operator",
+        "remove shop --cluster, 2, --file excludes",
+        "token nobody, 1, does not exist",
         "revoke shop 123, 1, has no token"
     })
     void aMistakeChangesNothing(String line, int exitCode, String message) throws IOException {
@@ -123,5 +125,11 @@ final class UsersCommandTest {
         Files.writeString(file, "{");
         run(1, "add ada --role operator");
         assertEquals("{", Files.readString(file));
+    }
+
+    @Test
+    void newPermissionsKeepTheTokens() throws IOException {
+        run(0, "set shop --role viewer --read a/");
+        assertEquals(List.of("a/"), authenticate(token).result().user().read().texts());
     }
 }

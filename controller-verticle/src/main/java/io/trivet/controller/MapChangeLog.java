@@ -27,6 +27,9 @@ final class MapChangeLog {
         if (!before.mapVoters().equals(after.mapVoters())) {
             changes.add("map voters set to " + after.mapVoters());
         }
+        if (!before.users().equals(after.users())) {
+            changes.add("users changed");
+        }
         comparePartitions(before, after);
     }
 

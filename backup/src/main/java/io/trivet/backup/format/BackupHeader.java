@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The start of a backup file.
@@ -17,11 +18,22 @@ import java.util.Objects;
  * @param prefix empty for a backup of all keys
  * @param release the release of the node that served the backup
  * @param planVersion the version of the plan of linked sites, or 0
+ * @param users the users of the cluster, if an operator has asked for them
  */
-public record BackupHeader(String clusterId, Instant moment, String prefix, String release, int planVersion) {
+public record BackupHeader(
+        String clusterId, Instant moment, String prefix, String release, int planVersion, Optional<JsonObject> users) {
     private static final byte[] MAGIC = "TRIVETBK".getBytes(StandardCharsets.US_ASCII);
     private static final int FORMAT_VERSION = 1;
 
+    public BackupHeader(String clusterId, Instant moment, String prefix, String release, int planVersion) {
+        this(clusterId, moment, prefix, release, planVersion, Optional.empty());
+    }
+
+    public BackupHeader withUsers(Optional<JsonObject> saved) {
+        return new BackupHeader(clusterId, moment, prefix, release, planVersion, saved);
+    }
+
+    /** Leaves out the users, because commands print the result. */
     public JsonObject toJson() {
         JsonObject json = JsonObject.of(
                 "cluster_id", clusterId, "moment", moment.toString(), "prefix", prefix, "release", release);
@@ -29,7 +41,10 @@ public record BackupHeader(String clusterId, Instant moment, String prefix, Stri
     }
 
     void write(DataOutput out) throws IOException {
-        byte[] json = toJson().toBuffer().getBytes();
+        byte[] json = users.map(saved -> toJson().put("users", saved))
+                .orElseGet(this::toJson)
+                .toBuffer()
+                .getBytes();
         out.write(MAGIC);
         out.writeShort(FORMAT_VERSION);
         out.writeInt(json.length);
@@ -52,7 +67,8 @@ public record BackupHeader(String clusterId, Instant moment, String prefix, Stri
                     Instant.parse(json.getString("moment")),
                     Objects.requireNonNull(json.getString("prefix")),
                     json.getString("release"),
-                    json.getInteger("plan_version", 0));
+                    json.getInteger("plan_version", 0),
+                    Optional.ofNullable(json.getJsonObject("users")));
         } catch (RuntimeException malformed) {
             throw new DamagedBackupException("its header is malformed");
         }

@@ -47,6 +47,17 @@ public interface TrivetAdmin {
     /** Returns the name, role and key prefixes of this client's user. */
     Future<JsonObject> whoami();
 
+    /** Returns the users of the cluster, their version, and the users file of the node that answers. */
+    Future<JsonObject> users();
+
+    /**
+     * Replaces the users of the cluster. If they no longer have this version, the call fails with the type
+     * {@code command-outdated}.
+     *
+     * @param users like the field {@code cluster} of {@link #users()}
+     */
+    Future<Void> replaceUsers(JsonObject users, long version);
+
     /** Moves all replicas away from a worker. */
     Future<JsonObject> drain(String worker);
 

@@ -5,8 +5,10 @@ import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.trivet.auth.Authenticator;
 import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
+import io.trivet.core.topology.StoredUsers;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchService;
@@ -25,6 +27,7 @@ import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.http.endpoint.RecoverEndpoint;
 import io.trivet.http.endpoint.RoutingEndpoint;
 import io.trivet.http.endpoint.TextApiEndpoints;
+import io.trivet.http.endpoint.UserEndpoints;
 import io.trivet.http.endpoint.WatchEndpoint;
 import io.trivet.http.lock.LockEndpoints;
 import io.trivet.http.lock.LockParameters;
@@ -73,6 +76,7 @@ final class ApiRoutes {
     private final TransactionEndpoint transactions;
     private final CausalSessions sessions;
     private final HomeAdvice homes;
+    private final Authenticator authenticator;
     private final ApiRouter router;
 
     ApiRoutes(
@@ -89,6 +93,7 @@ final class ApiRoutes {
         this.backend = backend;
         this.watchService = watchService;
         this.settings = shared.settings;
+        this.authenticator = shared.authenticator;
         this.rebalance = shared.rebalance;
         this.memory = shared.shareOfClientMemory();
         this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
@@ -243,6 +248,9 @@ final class ApiRoutes {
         admin(POST, "/v1/upgrade/finalize", NO_BODY, commands::finalizeUpgrade, "timeout");
         admin(POST, "/v1/leave", NO_BODY, commands::leave, "timeout");
         admin(POST, "/v1/recover", MAX_RECOVER_BYTES, new RecoverEndpoint(commands, backend.cluster()), "timeout");
+        UserEndpoints users = new UserEndpoints(backend, authenticator, commands);
+        admin(GET, "/v1/users", NO_BODY, users::show);
+        admin(PUT, "/v1/users", StoredUsers.MAX_BYTES, users::replace, "version", "timeout");
     }
 
     private void addBackups() {

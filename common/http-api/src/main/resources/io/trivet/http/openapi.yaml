@@ -1213,6 +1213,50 @@ paths:
         '409': { $ref: '#/components/responses/CommandRefused' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+  /v1/users:
+    get:
+      tags: [admin]
+      operationId: getUsers
+      summary: Show the users that this node knows
+      description: Needs an operator with all keys.
+      responses:
+        '200':
+          description: The users of the cluster override those of this node's file, name by name.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [version, cluster, file]
+                properties:
+                  version: { type: integer, description: 0 until the first change }
+                  cluster: { $ref: '#/components/schemas/ClusterUsers' }
+                  file: { type: object, description: The content of `USERS_FILE` }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+    put:
+      tags: [admin]
+      operationId: replaceUsers
+      summary: Replace the users of the cluster
+      description: Needs an operator with all keys, cluster version 2, and an emergency operator in `USERS_FILE`. You can safely repeat the request.
+      parameters:
+        - name: version
+          in: query
+          required: true
+          description: The version that you have read. After another change, you get 409 `command-outdated`.
+          schema: { type: integer }
+        - $ref: '#/components/parameters/Timeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/ClusterUsers' }
+      responses:
+        '204': { description: The users are stored }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/upgrade/finalize:
     post:
       tags: [admin]
@@ -2136,6 +2180,18 @@ components:
             outcome: unknown
             operation: 0190163d-8694-739b-aea5-966c26f8ad91
   schemas:
+    ClusterUsers:
+      type: object
+      required: [users, removed]
+      properties:
+        users:
+          type: array
+          description: Entries as in the users file, which docs/reference/users.md describes
+          items: { type: object }
+        removed:
+          type: array
+          description: Names that are refused even if a users file lists them
+          items: { type: string }
     Problem:
       description: An error, in the format of RFC 9457
       type: object

@@ -13,6 +13,7 @@ import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.topology.StoredUsers;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import java.nio.charset.StandardCharsets;
@@ -37,10 +38,10 @@ final class RoutePermissionsTest {
     private static final List<User> ALL =
             Stream.concat(SampleUsers.ALL.stream(), Stream.of(SITE)).toList();
     private static final UserDirectory USERS = SampleUsers.directory(ALL);
-    private static final HttpTestServer SERVER = new HttpTestServer(
-            HttpApiSettings.DEFAULTS,
-            WatchSettings.DEFAULTS,
-            new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0));
+    private static final Authenticator AUTHENTICATOR =
+            new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0);
+    private static final HttpTestServer SERVER =
+            new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, AUTHENTICATOR);
     private static final Map<Bytes, KeyState> STORED = new HashMap<>();
 
     /** Each line has a rule, a method, a target and an optional body. */
@@ -105,6 +106,8 @@ final class RoutePermissionsTest {
             MONITOR GET /status
             MONITOR GET /metrics
             ADMIN GET /v1/report
+            USERS GET /v1/users
+            USERS PUT /v1/users?version=0 {"users":[],"removed":[]}
             ADMIN POST /v1/workers/{id}/drain
             ADMIN POST /v1/workers/{id}/undrain
             ADMIN DELETE /v1/workers/{id}
@@ -135,6 +138,7 @@ final class RoutePermissionsTest {
         MONITOR("viewer auditor limited operator", "viewer auditor limited operator"),
         ADMIN("limited operator", "limited operator"),
         READ("client reader viewer auditor limited operator backup", "auditor operator backup"),
+        USERS("operator", "operator"),
         SHARE("limited operator", "operator"),
         LINK("limited operator site", "limited operator site"),
         READ_ALL("auditor operator backup", "auditor operator backup"),
@@ -182,6 +186,7 @@ final class RoutePermissionsTest {
 
     @BeforeAll
     static void storeKeys() {
+        AUTHENTICATOR.useCluster(StoredUsers.NONE);
         for (String key : List.of("own-a", "other-a")) {
             SERVER.put("/v1/kv/" + key, VALUE, as(OPERATOR)).is(201);
             SERVER.post(
@@ -227,9 +232,10 @@ final class RoutePermissionsTest {
                     restoreKeys();
                     RawHttpResponse response = sample.send(key, as(user));
                     boolean asksToConfirm = sample.target.equals("/v1/recover") && response.status() == 409;
+                    boolean lacksEmergencyOperator = sample.target.startsWith("/v1/users?") && response.status() == 409;
                     boolean lacksBody = sample.target.equals("/v1/sites/pull") && response.status() == 400;
                     assertTrue(
-                            response.status() / 100 == 2 || asksToConfirm || lacksBody,
+                            response.status() / 100 == 2 || asksToConfirm || lacksBody || lacksEmergencyOperator,
                             () -> user + ": " + response.text());
                     assertFalse(user == SampleUsers.WRITER && response.text().contains(VALUE));
                 } else {

@@ -27,6 +27,7 @@ record Diagnosis(Examination found) {
                 postgres.settings(),
                 postgres.checksums(),
                 postgres.longTransactions(),
+                new UsersCheck(found).users(),
                 new SiteCheck(found).sites());
     }
 

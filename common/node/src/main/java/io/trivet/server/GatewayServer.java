@@ -100,6 +100,7 @@ public final class GatewayServer {
                 new NodeRpcHandler(membership.maps(), lineages, commandHandler, this::answerDoctor));
         this.availability = new LostWorkerDetector(membership.nodeList(), membership.scheduler(), settings.detection());
         this.security = new HttpSecurity(vertx, membership.scheduler(), settings, metrics);
+        membership.maps().onNewer(security::useUsersOf);
         this.shared = createShared();
         this.doctor = new Doctor(
                 endpoint,

@@ -7,6 +7,7 @@ import io.trivet.auth.NodeAuthentication;
 import io.trivet.auth.OidcSettings;
 import io.trivet.auth.TokenVerifier;
 import io.trivet.core.Scheduler;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.oidc.OidcVerifier;
 import io.trivet.telemetry.Metrics;
@@ -57,6 +58,10 @@ final class HttpSecurity {
                     "reason",
                     reason.label());
         }
+    }
+
+    void useUsersOf(ClusterMap map) {
+        authentication.useCluster(map.users());
     }
 
     Authenticator authenticator() {

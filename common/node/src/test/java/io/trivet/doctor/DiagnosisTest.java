@@ -3,6 +3,7 @@ package io.trivet.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.PartitionConfig;
@@ -37,6 +38,7 @@ final class DiagnosisTest {
             .toList();
     private WorkerSet mapVoters = WorkerSet.of(0, 1, 2);
     private boolean hasMap = true;
+    private boolean hasUsers;
     private int replicas = 3;
     private String sites = "{\"state\": \"none\", \"links\": []}";
 
@@ -53,6 +55,7 @@ final class DiagnosisTest {
         String postgresError = "";
         String server;
         long clock;
+        long mapVersion = 2;
         boolean tested = true;
         Settings settings = new Settings(List.of(), true, true, 100);
         int connections = 8;
@@ -71,7 +74,7 @@ final class DiagnosisTest {
                     number.isPresent() ? NodeStatus.Role.WORKER : NodeStatus.Role.CONTROLLER,
                     health,
                     9_000,
-                    new NodeStatus.Stats(database, 0, 0, 0, 1, 0, 0, 0));
+                    new NodeStatus.Stats(database, 0, 0, 0, mapVersion, 0, 0, 0));
         }
 
         NodeFacts facts(List<Node> answering) {
@@ -102,6 +105,13 @@ final class DiagnosisTest {
                 ClusterMap.initial(UUID.randomUUID(), replicas, workers, partitions, PartitionConfig.of(0, mapVoters)));
     }
 
+    private ClusterMap mapWithUsers() {
+        return map().nextVersion()
+                .raiseClusterVersion(2)
+                .users(Bytes.utf8("{}"))
+                .build();
+    }
+
     private Diagnosis diagnosis() {
         List<Node> all = Stream.concat(Stream.of(c1), w.stream()).toList();
         List<Node> answering = all.stream().filter(node -> node.answers).toList();
@@ -110,7 +120,8 @@ final class DiagnosisTest {
         return new Diagnosis(new Examination(
                 "w0",
                 all.stream().map(Node::status).toList(),
-                Optional.of(new PartitionHealth(map(), WorkerSet.empty())).filter(any -> hasMap),
+                Optional.of(new PartitionHealth(hasUsers ? mapWithUsers() : map(), WorkerSet.empty()))
+                        .filter(any -> hasMap),
                 Optional.of("c1"),
                 facts,
                 Optional.of(new JsonObject(sites))));
@@ -310,5 +321,13 @@ final class DiagnosisTest {
                 "WARNING postgres-checksums: Data checksums are off on w1.",
                 "WARNING long-transactions: On w3, a dump has been open for 60 s and 1 commit.",
                 "WARNING long-transactions: On w4, a slot has been open for 100000 commits.");
+    }
+
+    @Test
+    void aNodeLacksTheLatestUsers() {
+        w.get(1).mapVersion = 1;
+        assertFinds();
+        hasUsers = true;
+        assertFinds("WARNING users: w1 has not confirmed");
     }
 }

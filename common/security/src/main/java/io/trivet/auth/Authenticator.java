@@ -1,6 +1,8 @@
 package io.trivet.auth;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.routing.UnavailableException;
+import io.trivet.core.topology.StoredUsers;
 import io.vertx.core.Future;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -14,10 +16,11 @@ public final class Authenticator {
     private static final Identity OF_TOKEN = new Identity(User.OF_TOKEN, "token", Optional.empty());
 
     private final Optional<Bytes> operatorTokenHash;
-    private final Supplier<UserDirectory> users;
+    private final Supplier<UserDirectory> file;
     private final Optional<TokenVerifier> verifier;
     private final LongSupplier wallClock;
     private final boolean enabled;
+    private volatile KnownUsers known = KnownUsers.of(UserDirectory.EMPTY, Optional.empty());
 
     /**
      * Authentication is off only if all three sources are absent. An empty users file admits nobody.
@@ -31,7 +34,7 @@ public final class Authenticator {
             Optional<TokenVerifier> verifier,
             LongSupplier wallClock) {
         this.operatorTokenHash = operatorToken.map(StoredToken::hash);
-        this.users = users.orElse(() -> UserDirectory.EMPTY);
+        this.file = users.orElse(() -> UserDirectory.EMPTY);
         this.verifier = verifier;
         this.wallClock = wallClock;
         this.enabled = operatorToken.isPresent() || users.isPresent() || verifier.isPresent();
@@ -41,26 +44,56 @@ public final class Authenticator {
         return enabled;
     }
 
+    public KnownUsers users() {
+        if (known.file() != file.get()) {
+            synchronized (this) {
+                known = KnownUsers.of(file.get(), known.stored());
+            }
+        }
+        return known;
+    }
+
+    /** @throws IllegalArgumentException if the users are malformed */
+    public synchronized void useCluster(StoredUsers stored) {
+        known = KnownUsers.of(file.get(), Optional.of(stored));
+    }
+
     /** Fails with an {@link AuthenticationException} if the credentials are not valid now. */
     public Future<Identity> authenticate(Credentials credentials) {
+        KnownUsers users = users();
+        Future<Identity> identity = lookUp(credentials, users.accepted());
+        if (users.stored().isPresent()
+                || users.emergencyOperators().isEmpty()
+                || credentials instanceof Credentials.None) {
+            return identity;
+        }
+        // The cluster may have added or removed this user. After a 401, clients would not try another node.
+        return identity.transform(found -> found.succeeded()
+                        && (found.result() == OF_TOKEN
+                                || users.emergencyOperators()
+                                        .contains(found.result().user()))
+                ? identity
+                : Future.failedFuture(UnavailableException.noClusterMap()));
+    }
+
+    private Future<Identity> lookUp(Credentials credentials, UserDirectory directory) {
         if (!enabled) {
             return Future.succeededFuture(ANONYMOUS);
         } else if (credentials instanceof Credentials.BearerToken bearer) {
-            return byToken(bearer.token());
+            return byToken(bearer.token(), directory);
         } else if (credentials instanceof Credentials.VerifiedCertificate certificate) {
-            return byCertificate(certificate);
+            return byCertificate(certificate, directory);
         }
         return reject("The request has no token. Send one header 'Authorization: Bearer <token>'.");
     }
 
-    private Future<Identity> byToken(String token) {
+    private Future<Identity> byToken(String token, UserDirectory directory) {
         Bytes hash = StoredToken.hash(token);
         // TOKEN may be guessable, so timing must not even reveal its hash.
         if (operatorTokenHash.isPresent()
                 && MessageDigest.isEqual(operatorTokenHash.get().array(), hash.array())) {
             return Future.succeededFuture(OF_TOKEN);
         }
-        UserDirectory directory = users.get();
         return directory
                 .byTokenHash(hash)
                 .map(this::unlessExpired)
@@ -68,8 +101,8 @@ public final class Authenticator {
                 .orElseGet(() -> Future.failedFuture(AuthenticationException.unknownToken()));
     }
 
-    private Future<Identity> byCertificate(Credentials.VerifiedCertificate certificate) {
-        return users.get()
+    private Future<Identity> byCertificate(Credentials.VerifiedCertificate certificate, UserDirectory directory) {
+        return directory
                 .byCommonName(certificate.commonName())
                 .map(user -> unlessExpired(new Identity(user, "certificate", Optional.of(certificate.expires()))))
                 .orElseGet(() -> reject("No user has the common name '" + certificate.commonName()

@@ -1,5 +1,6 @@
 package io.trivet.auth;
 
+import io.trivet.core.topology.StoredUsers;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.settings.ReloadingFiles;
 import io.trivet.telemetry.Metrics;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,7 +47,7 @@ public final class NodeAuthentication {
     /** Call this before {@link #start}. */
     public void registerMetrics(Metrics metrics) {
         tokenExpiry = metrics.changingGauges(
-                "token.expiry.timestamp.seconds", "Unix time at which a token in USERS_FILE expires");
+                "token.expiry.timestamp.seconds", "Unix time at which a token of a user expires");
     }
 
     /**
@@ -64,14 +66,28 @@ public final class NodeAuthentication {
     }
 
     private void follow(ReloadingFiles<UserDirectory> file) {
-        reportExpiry(file.get());
-        file.onChange(this::reportExpiry);
+        file.onChange(changed -> reportExpiry());
         users = file.watch(vertx);
+        reportExpiry();
     }
 
-    private void reportExpiry(UserDirectory directory) {
+    /** Call this with the users of each new cluster map. */
+    public void useCluster(StoredUsers stored) {
+        try {
+            if (!authenticator.users().stored().equals(Optional.of(stored))) {
+                authenticator.useCluster(stored);
+                // Replacing the gauges of many tokens would block the event loop.
+                vertx.executeBlocking(Executors.callable(this::reportExpiry), false)
+                        .onFailure(cause -> LOG.error("cannot update the metrics of the tokens", cause));
+            }
+        } catch (IllegalArgumentException invalid) {
+            LOG.error("cannot read the cluster's users, so the previous users stay in use: {}", invalid.getMessage());
+        }
+    }
+
+    private synchronized void reportExpiry() {
         Map<List<String>, Long> times = new HashMap<>();
-        for (UserEntry entry : directory.entries()) {
+        for (UserEntry entry : authenticator.users().accepted().entries()) {
             for (StoredToken token : entry.tokens()) {
                 List<String> labels = List.of("user", entry.user().name(), "token_id", token.id());
                 times.put(labels, token.expires().getEpochSecond());

@@ -1,5 +1,6 @@
 package io.trivet.auth;
 
+import io.trivet.core.data.Bytes;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,5 +32,10 @@ public record User(String name, UserRole role, KeyPrefixes read, KeyPrefixes wri
                 role,
                 read.map(KeyPrefixes::of).orElse(role == UserRole.BACKUP ? KeyPrefixes.ALL : omitted),
                 write.map(KeyPrefixes::of).orElse(omitted));
+    }
+
+    /** An operator with fewer keys could otherwise grant more to itself. */
+    public boolean mayManageUsers() {
+        return role == UserRole.OPERATOR && read.covers(Bytes.EMPTY) && write.covers(Bytes.EMPTY);
     }
 }

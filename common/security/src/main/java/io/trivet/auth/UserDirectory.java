@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The content of a users file, indexed by name and by credentials. Immutable. */
+/** Users, indexed by name and by credentials. Immutable. */
 public final class UserDirectory {
     public static final UserDirectory EMPTY = new UserDirectory(List.of());
 
@@ -17,9 +17,16 @@ public final class UserDirectory {
     private final Map<String, User> byCommonName = new HashMap<>();
     private final Map<String, User> bySubject = new HashMap<>();
     private final Map<String, User> byGroup = new LinkedHashMap<>();
+    private final boolean strict;
 
     /** @throws IllegalArgumentException if a name, token, common name, subject or group is not unique */
     public UserDirectory(List<UserEntry> entries) {
+        this(entries, true);
+    }
+
+    /** @param strict if false, repeated credentials belong to the first user that has them */
+    UserDirectory(List<UserEntry> entries, boolean strict) {
+        this.strict = strict;
         for (UserEntry entry : entries) {
             User user = entry.user();
             putOnce(byName, user.name(), entry, "the user '" + user.name() + "'");
@@ -33,8 +40,8 @@ public final class UserDirectory {
         }
     }
 
-    private static <K, V> void putOnce(Map<K, V> index, K key, V value, String description) {
-        if (index.putIfAbsent(key, value) != null) {
+    private <K, V> void putOnce(Map<K, V> index, K key, V value, String description) {
+        if (index.putIfAbsent(key, value) != null && strict) {
             throw new IllegalArgumentException(description + " must appear only once");
         }
     }
@@ -47,7 +54,7 @@ public final class UserDirectory {
         return Optional.ofNullable(byName.get(name)).map(UserEntry::user);
     }
 
-    /** Returns the user with this subject, or else the first user in the file with one of these groups. */
+    /** Returns the user with this subject, or else the first user with one of these groups. */
     public Optional<User> byOidcNames(String subject, Set<String> groups) {
         return Optional.ofNullable(bySubject.get(subject))
                 .or(() -> byGroup.keySet().stream()

@@ -1,6 +1,6 @@
 package io.trivet.auth;
 
-/** The users file cannot be read or changed. The message is written for the person who asked for the change. */
+/** The users cannot be read or changed. The message is written for the person who asked for the change. */
 public final class UsersFileException extends RuntimeException {
 
     UsersFileException(String message) {

@@ -42,6 +42,15 @@ public final class UsersJson {
         }
     }
 
+    /** @throws IllegalArgumentException with the place and the kind of the first error */
+    public static ClusterUsers parseCluster(String content) {
+        JsonNode root = readTree(content);
+        allowOnly(root, "users", "removed");
+        return new ClusterUsers(
+                list(root, "users", UsersJson::readEntry).orElseThrow(() -> missing("users")),
+                list(root, "removed", name -> asText(name, "a name")).orElseThrow(() -> missing("removed")));
+    }
+
     private static JsonNode readTree(String content) {
         try {
             return MAPPER.readTree(content);
@@ -53,7 +62,20 @@ public final class UsersJson {
     }
 
     private static UserEntry readEntry(JsonNode json) {
-        allowOnly(json, "name", "role", "read", "write", "common_name", "oidc_subjects", "oidc_groups", "tokens");
+        allowOnly(
+                json,
+                "name",
+                "role",
+                "read",
+                "write",
+                "common_name",
+                "oidc_subjects",
+                "oidc_groups",
+                "tokens",
+                "emergency");
+        if (json.has("emergency") && !json.get("emergency").isBoolean()) {
+            throw new IllegalArgumentException("'emergency' must be true or false");
+        }
         User user = User.of(
                 requiredText(json, "name"),
                 UserRole.parse(requiredText(json, "role")),
@@ -67,7 +89,8 @@ public final class UsersJson {
                         list(json, "oidc_subjects", name -> asText(name, "a subject"))
                                 .orElse(List.of()),
                         list(json, "oidc_groups", name -> asText(name, "a group"))
-                                .orElse(List.of())));
+                                .orElse(List.of())),
+                json.path("emergency").booleanValue());
     }
 
     private static StoredToken readToken(JsonNode json) {
@@ -135,11 +158,15 @@ public final class UsersJson {
     }
 
     public static String format(UserDirectory users) {
-        return new JsonObject()
-                        .put(
-                                "users",
-                                users.entries().stream().map(UsersJson::toJson).toList())
-                        .encodePrettily() + "\n";
+        return toJson(users.entries()).encodePrettily() + "\n";
+    }
+
+    public static JsonObject toJson(ClusterUsers users) {
+        return toJson(users.entries()).put("removed", users.removed());
+    }
+
+    public static JsonObject toJson(List<UserEntry> entries) {
+        return JsonObject.of("users", entries.stream().map(UsersJson::toJson).toList());
     }
 
     /** Describes a user without any credentials. */
@@ -157,6 +184,10 @@ public final class UsersJson {
         if (!entry.oidc().equals(OidcNames.NONE)) {
             json.put("oidc_subjects", entry.oidc().subjects())
                     .put("oidc_groups", entry.oidc().groups());
+        }
+        // Release 1.0.0 rejects this field.
+        if (entry.emergency()) {
+            json.put("emergency", true);
         }
         return json.put("tokens", entry.tokens().stream().map(UsersJson::toJson).toList());
     }

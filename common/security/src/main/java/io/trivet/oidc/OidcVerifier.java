@@ -79,7 +79,7 @@ public final class OidcVerifier implements TokenVerifier {
         User user = users.byOidcNames(owner.subject(), owner.groups())
                 .orElseThrow(() -> new AuthenticationException(
                         "The token is valid, but no user has its subject '" + owner.subject()
-                                + "' or one of its groups. Ask an operator to add them to the users file.",
+                                + "' or one of its groups. Ask an operator to add them with 'trivet users'.",
                         subject));
         return new Identity(user, "oidc", Optional.of(Instant.ofEpochMilli(owner.validUntil())), subject);
     }

@@ -38,4 +38,19 @@ final class UsersFormatTest {
                         new OidcNames(List.of("subject"), List.of("group"))));
         file.verify(UserEntry.class);
     }
+
+    @Test
+    void usersOfTheSecondClusterVersion() throws IOException {
+        SampleFile file = new SampleFile(2, "users");
+        file.add(
+                FORMAT,
+                "emergency",
+                new UserEntry(SampleUsers.OPERATOR, List.of(), Optional.empty(), OidcNames.NONE, true));
+        file.add(
+                new SampleFormat<ClusterUsers>(users -> UsersJson.toJson(users).encode(), UsersJson::parseCluster),
+                "cluster",
+                new ClusterUsers(
+                        SampleUsers.directory(List.of(SampleUsers.CLIENT)).entries(), List.of("bob")));
+        file.verify();
+    }
 }

@@ -16,11 +16,14 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.Base64URL;
 import io.trivet.auth.AuthenticationException;
+import io.trivet.auth.Authenticator;
+import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.StoredUsers;
 import io.trivet.fixture.VirtualTime;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -32,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +82,23 @@ final class OidcVerifierTest {
         assertEquals(
                 USERS.entries(),
                 UsersJson.parse(Path.of("users.json"), UsersJson.format(USERS)).entries());
+    }
+
+    @Test
+    void aVerifiedTokenFollowsTheUsersOfTheCluster() {
+        Authenticator node =
+                new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.of(verifier), () -> 0);
+        Credentials bob = new Credentials.BearerToken(provider.sign(provider.claims("bob", "ops")));
+        Supplier<String> user =
+                () -> onLoop(() -> node.authenticate(bob)).await().user().name();
+        assertEquals("admins", user.get());
+
+        node.useCluster(new StoredUsers(2, Bytes.utf8("{\"users\": [], \"removed\": [\"admins\"]}")));
+        assertThrows(AuthenticationException.class, user::get);
+        node.useCluster(new StoredUsers(3, Bytes.utf8("""
+                {"users": [{"name": "guests", "role": "viewer", "oidc_groups": ["ops"]}], "removed": ["admins"]}
+                """)));
+        assertEquals("guests", user.get());
     }
 
     @Test

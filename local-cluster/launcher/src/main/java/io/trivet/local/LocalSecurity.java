@@ -80,7 +80,7 @@ final class LocalSecurity {
             editor.addToken(OPERATOR, stored);
         } else {
             User operator = User.of(OPERATOR, UserRole.OPERATOR, Optional.empty(), Optional.empty());
-            editor.add(new UserEntry(operator, List.of(stored), Optional.empty(), OidcNames.NONE));
+            editor.add(new UserEntry(operator, List.of(stored), Optional.empty(), OidcNames.NONE, true));
         }
         ClusterDirectory.writeAtomically(tokenFile, token);
     }
@@ -163,7 +163,7 @@ final class LocalSecurity {
                     The nodes use TLS with each other. Clients need HTTPS and a token.
                       Authority:        %s (browsers do not know it, and warn)
                       Operator's token: %s
-                      Users:            %s (change them with 'trivet users')
+                      Users:            %s (add more with 'trivet users --cluster')
                     """.formatted(authorities, tokenFile, usersFile);
         };
     }

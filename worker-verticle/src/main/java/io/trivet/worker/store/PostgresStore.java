@@ -48,6 +48,7 @@ public final class PostgresStore implements ReplicaStorage {
     private final RowLog log;
     private final LogMover mover;
     private Optional<StoreException> failure = Optional.empty();
+    private long savedMapVersion;
 
     private PostgresStore(StoreContext context, int lane, int lanes, LaneConnector.Connected connected) {
         this.context = context;
@@ -144,9 +145,11 @@ public final class PostgresStore implements ReplicaStorage {
     /** Saves the cluster map and the lineages of other workers, if they are newer than the stored values. */
     public Future<Void> saveLastSeen(Optional<ClusterMap> map, Collection<DatabaseLineage> seen) {
         return unlessFailed(() -> {
-            SaveClusterStateStatement statement = new SaveClusterStateStatement(map, List.copyOf(seen));
+            // A map with many users is too large to accompany every periodic call.
+            Optional<ClusterMap> unsaved = map.filter(newest -> newest.version() > savedMapVersion);
+            SaveClusterStateStatement statement = new SaveClusterStateStatement(unsaved, List.copyOf(seen));
             pipeline.add(statement);
-            return statement.done();
+            return statement.done().onSuccess(done -> unsaved.ifPresent(saved -> savedMapVersion = saved.version()));
         });
     }
 

@@ -14,6 +14,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.StoredUsers;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.worker.store.StoreException.Kind;
@@ -157,7 +158,8 @@ class WorkerDatabaseIT {
                 new ClusterMap.Header(1, new UUID(1, 1), version, ClusterPolicy.of(1), 2, ClusterMap.NEVER_RECOVERED),
                 List.of(worker),
                 List.of(new ClusterMap.Assignment(config, 1)),
-                config);
+                config,
+                StoredUsers.NONE);
     }
 
     @Test

@@ -64,6 +64,19 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
+    public Future<JsonObject> users() {
+        return status(new RequestUri("/v1/users"));
+    }
+
+    @Override
+    public Future<Void> replaceUsers(JsonObject users, long version) {
+        RequestUri uri = new RequestUri("/v1/users").with("version", Long.toString(version));
+        NodeRequest<Void> request = new NodeRequest<>(HttpMethod.PUT, uri, Kind.SLOW, response -> null);
+        request.body = users.toBuffer();
+        return command(request);
+    }
+
+    @Override
     public Future<JsonObject> drain(String worker) {
         return onWorker(HttpMethod.POST, pathOf(worker) + "/drain");
     }

@@ -68,6 +68,7 @@ public final class RpcCodec {
     private static final int RECOVER = 4;
     private static final int CONDITIONAL = 5;
     private static final int FINALIZE_UPGRADE = 6;
+    private static final int SET_USERS = 7;
 
     private RpcCodec() {}
 
@@ -292,6 +293,10 @@ public final class RpcCodec {
             out.writeByte(REBALANCE);
         } else if (command instanceof AdminCommand.FinalizeUpgrade) {
             out.writeByte(FINALIZE_UPGRADE);
+        } else if (command instanceof AdminCommand.SetUsers users) {
+            out.writeByte(SET_USERS);
+            out.writeVarint(users.seenVersion());
+            out.writeBytes(users.json());
         } else if (command instanceof AdminCommand.Recover recover) {
             out.writeByte(RECOVER);
             ClusterMapCodec.writeWorkerSet(out, recover.lost());
@@ -307,6 +312,7 @@ public final class RpcCodec {
         return switch (type) {
             case REBALANCE -> new AdminCommand.Rebalance();
             case FINALIZE_UPGRADE -> new AdminCommand.FinalizeUpgrade();
+            case SET_USERS -> new AdminCommand.SetUsers(in.readVarint(), in.readBytes());
             case RECOVER -> new AdminCommand.Recover(ClusterMapCodec.readWorkerSet(in));
             case CONDITIONAL -> new AdminCommand.Conditional(readWorkerCommand(in.readByte(), in), in.readVarint());
             default -> readWorkerCommand(type, in);

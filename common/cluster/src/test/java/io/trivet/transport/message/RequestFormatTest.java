@@ -52,6 +52,8 @@ final class RequestFormatTest {
     private static final SampleFormat<RpcRequest> FORMAT =
             SampleFormat.ofFields(RpcCodec::writeRequest, RpcCodec::readRequest);
 
+    private static final RpcRequest SET_USERS = new RpcRequest.RunCommand(new AdminCommand.SetUsers(40, KEY));
+
     private final SampleFile file = new SampleFile(1, "requests");
 
     @Test
@@ -62,6 +64,7 @@ final class RequestFormatTest {
         addOperations();
         addTransactionSteps();
         addBackupsAndLinks();
+        file.leaveToLaterVersion(SET_USERS);
         file.verify(RpcRequest.class);
     }
 
@@ -76,6 +79,7 @@ final class RequestFormatTest {
         TransactionStep limited =
                 new TransactionStep.WriteIntent(9, 500, Optional.empty(), Optional.empty(), query, 700);
         second.add(FORMAT, "execute.write-intent-with-limit", execute(limited, Precondition.NONE, false));
+        second.add(FORMAT, "command.set-users", SET_USERS);
         second.verify();
     }
 

@@ -193,6 +193,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new AdminCommand.Conditional(new AdminCommand.Drain(worker()), natural()),
                 AdminCommand.Rebalance::new,
                 AdminCommand.FinalizeUpgrade::new,
+                () -> new AdminCommand.SetUsers(natural(), Bytes.utf8("{}")),
                 () -> new AdminCommand.Recover(WorkerSet.of(worker(), worker()))));
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.core.planning;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.WorkerSet;
 
 /** An operator's command to the active controller. All commands are idempotent. */
@@ -22,6 +23,9 @@ public sealed interface AdminCommand {
     /** Raises the cluster version to the highest that the nodes support. The previous release can then not return. */
     record FinalizeUpgrade() implements AdminCommand {}
 
+    /** Replaces the users in the map, if they still have the version that the sender has seen. */
+    record SetUsers(long seenVersion, Bytes json) implements AdminCommand {}
+
     /**
      * Declares workers permanently lost, as a last resort. Every partition that has no quorum without them continues
      * from its survivors, and so does the cluster map. Writes that no survivor has are lost.
@@ -34,7 +38,7 @@ public sealed interface AdminCommand {
      */
     record Conditional(OnWorker command, long seenMapVersion) implements AdminCommand {}
 
-    /** A {@link Conditional} command may be older than another command, and has changed nothing. */
+    /** A conditional command may be older than another command, and has changed nothing. */
     final class OutdatedException extends RuntimeException {
         private final long mapVersion;
 

@@ -6,6 +6,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 
 /** Checks an admin command and computes the cluster map that results from it. */
 public final class AdminCommandPlanner {
@@ -38,8 +39,25 @@ public final class AdminCommandPlanner {
             recover.lost().stream().mapToObj(planner::worker).forEach(planner::refuseUnlessDown);
             return new QuorumRecovery(map, health, recover.lost()).run();
         }
+        if (command instanceof AdminCommand.SetUsers users) {
+            return planner.setUsers(users);
+        }
         // Rebalance only makes the controller run the planner. The UpgradePlanner handles FinalizeUpgrade.
         return map;
+    }
+
+    private ClusterMap setUsers(AdminCommand.SetUsers command) {
+        if (map.clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
+            throw new AdminCommand.RefusedException("The cluster cannot store users until the upgrade is finalized.");
+        }
+        // An earlier attempt of this command may have stored them.
+        if (command.json().equals(map.users().json())) {
+            return map;
+        }
+        if (command.seenVersion() != map.users().version()) {
+            throw new AdminCommand.OutdatedException(map.version());
+        }
+        return map.nextVersion().users(command.json()).build();
     }
 
     private ClusterMap drain(WorkerInfo worker) {

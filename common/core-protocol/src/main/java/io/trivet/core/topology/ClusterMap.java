@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One immutable version of the cluster map: the workers, and the replicas of each partition.
+ * One immutable version of the cluster map: the workers, the replicas of each partition, and the users.
  *
  * <p>The map itself is replicated by consensus, and nodes use a version only after it was chosen. To change the map,
  * start with {@link #nextVersion()}.
@@ -22,7 +22,11 @@ import java.util.stream.Stream;
  * @param mapVoters the config of the partition that stores this map
  */
 public record ClusterMap(
-        Header header, List<WorkerInfo> workers, List<Assignment> partitions, PartitionConfig mapVoters) {
+        Header header,
+        List<WorkerInfo> workers,
+        List<Assignment> partitions,
+        PartitionConfig mapVoters,
+        StoredUsers users) {
 
     public static final long NEVER_RECOVERED = 0;
 
@@ -76,7 +80,7 @@ public record ClusterMap(
                 workers.stream().mapToInt(WorkerInfo::number).max().orElse(-1) + 1;
         ClusterPolicy policy = ClusterPolicy.of(replicationFactor);
         Header header = new Header(Release.OWN.highest(), clusterId, 1, policy, nextWorkerNumber, NEVER_RECOVERED);
-        return new ClusterMap(header, workers, partitions, mapVoters);
+        return new ClusterMap(header, workers, partitions, mapVoters, StoredUsers.NONE);
     }
 
     public int clusterVersion() {

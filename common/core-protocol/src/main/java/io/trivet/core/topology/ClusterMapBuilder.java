@@ -1,5 +1,6 @@
 package io.trivet.core.topology;
 
+import io.trivet.core.data.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ public final class ClusterMapBuilder {
     private final List<ClusterMap.Assignment> partitions;
     private PartitionConfig mapVoters;
     private ClusterPolicy policy;
+    private StoredUsers users;
     private int clusterVersion;
     private int nextWorkerNumber;
     private long recoveredInVersion;
@@ -27,6 +29,7 @@ public final class ClusterMapBuilder {
         this.partitions = new ArrayList<>(base.partitions());
         this.mapVoters = base.mapVoters();
         this.policy = base.policy();
+        this.users = base.users();
         this.clusterVersion = base.clusterVersion();
         this.nextWorkerNumber = base.nextWorkerNumber();
         this.recoveredInVersion = base.recoveredInVersion();
@@ -66,6 +69,11 @@ public final class ClusterMapBuilder {
         return this;
     }
 
+    public ClusterMapBuilder users(Bytes json) {
+        users = new StoredUsers(base.version() + 1, json);
+        return this;
+    }
+
     public ClusterMapBuilder raiseClusterVersion(int version) {
         clusterVersion = Math.max(clusterVersion, version);
         return this;
@@ -80,7 +88,7 @@ public final class ClusterMapBuilder {
     public ClusterMap build() {
         ClusterMap.Header header = new ClusterMap.Header(
                 clusterVersion, base.clusterId(), base.version() + 1, policy, nextWorkerNumber, recoveredInVersion);
-        return new ClusterMap(header, List.copyOf(workers.values()), partitions, mapVoters);
+        return new ClusterMap(header, List.copyOf(workers.values()), partitions, mapVoters, users);
     }
 
     private static void requireNewer(PartitionConfig current, PartitionConfig config) {

@@ -43,6 +43,7 @@ public final class ClusterMapCodec {
         out.writeList(map.workers(), ClusterMapCodec::writeWorker);
         out.writeList(map.partitions(), ClusterMapCodec::writeAssignment);
         writeConfig(out, map.mapVoters());
+        writeUsers(out, map.users());
         return out.toByteArray();
     }
 
@@ -57,7 +58,8 @@ public final class ClusterMapCodec {
                 readHeader(in, reader),
                 in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
                 in.readList(MIN_ASSIGNMENT_BYTES, ClusterMapCodec::readAssignment),
-                readConfig(in));
+                readConfig(in),
+                readUsers(in, bytes.length));
         in.requireEnd();
         return map;
     }
@@ -101,6 +103,7 @@ public final class ClusterMapCodec {
             next = changed.partition() + 1;
         }
         writeConfig(out, diff.mapVoters());
+        writeUsers(out, diff.changedUsers());
         return out.toByteArray();
     }
 
@@ -112,7 +115,8 @@ public final class ClusterMapCodec {
                 in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
                 readWorkerSet(in),
                 readChangedPartitions(in),
-                readConfig(in));
+                readConfig(in),
+                readUsers(in, bytes.length));
         in.requireEnd();
         return diff;
     }
@@ -151,6 +155,23 @@ public final class ClusterMapCodec {
             case DIFF_UPDATE -> known.flatMap(decodeDiff(body)::applyTo);
             default -> throw malformed("unknown update type " + update[0]);
         };
+    }
+
+    /** The users come last and are optional, so a map without users has the format of cluster version 1. */
+    private static void writeUsers(ByteWriter out, StoredUsers users) {
+        if (!users.equals(StoredUsers.NONE)) {
+            out.writeVarint(users.version());
+            out.writeBytes(users.json());
+        }
+    }
+
+    private static StoredUsers readUsers(ByteReader in, int end) {
+        if (in.position() == end) {
+            return StoredUsers.NONE;
+        }
+        long version = in.readVarint();
+        require(version > 0, "the users have no version");
+        return new StoredUsers(version, in.readBytes());
     }
 
     private static void writeWorker(ByteWriter out, WorkerInfo worker) {

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * @param forgottenWorkers workers that are missing from the newer map
  * @param changedPartitions partitions with a new config or preferred leader, in ascending order
  * @param mapVoters the map voters of the newer map, even if unchanged
+ * @param changedUsers {@link StoredUsers#NONE} if the users are unchanged
  */
 public record ClusterMapDiff(
         ClusterMap.Header header,
@@ -24,7 +25,8 @@ public record ClusterMapDiff(
         List<WorkerInfo> changedWorkers,
         WorkerSet forgottenWorkers,
         List<ChangedPartition> changedPartitions,
-        PartitionConfig mapVoters) {
+        PartitionConfig mapVoters,
+        StoredUsers changedUsers) {
 
     public record ChangedPartition(int partition, ClusterMap.Assignment assignment) {}
 
@@ -49,7 +51,8 @@ public record ClusterMapDiff(
                 changedWorkers(older, newer),
                 numbers(older).minus(numbers(newer)),
                 changedPartitions(older, newer),
-                newer.mapVoters());
+                newer.mapVoters(),
+                newer.users().equals(older.users()) ? StoredUsers.NONE : newer.users());
     }
 
     /**
@@ -68,7 +71,8 @@ public record ClusterMapDiff(
             }
             partitions.set(each.partition(), each.assignment());
         }
-        return Optional.of(new ClusterMap(header, workersAfter(map), partitions, mapVoters));
+        StoredUsers users = changedUsers.equals(StoredUsers.NONE) ? map.users() : changedUsers;
+        return Optional.of(new ClusterMap(header, workersAfter(map), partitions, mapVoters, users));
     }
 
     private List<WorkerInfo> workersAfter(ClusterMap map) {

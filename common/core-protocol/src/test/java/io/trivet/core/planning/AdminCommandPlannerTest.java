@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.StoredUsers;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.FixedValues;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -149,5 +152,22 @@ class AdminCommandPlannerTest {
 
     private static WorkerInfo.State state(ClusterMap map, int worker) {
         return map.worker(worker).orElseThrow().state();
+    }
+
+    @Test
+    void usersChangeOnlyFromTheVersionThatTheSenderHasSeen() {
+        ClusterMap first =
+                FixedValues.FIRST_MAP.nextVersion().raiseClusterVersion(2).build();
+        AdminCommand command = new AdminCommand.SetUsers(0, Bytes.utf8("a"));
+        assertThrows(
+                AdminCommand.RefusedException.class,
+                () -> AdminCommandPlanner.apply(command, FixedValues.FIRST_MAP, null));
+        ClusterMap second = AdminCommandPlanner.apply(command, first, null);
+        assertEquals(new StoredUsers(second.version(), Bytes.utf8("a")), second.users());
+        assertSame(second, AdminCommandPlanner.apply(command, second, null), "a retry");
+
+        ClusterMap third =
+                AdminCommandPlanner.apply(new AdminCommand.SetUsers(second.version(), Bytes.utf8("b")), second, null);
+        assertThrows(AdminCommand.OutdatedException.class, () -> AdminCommandPlanner.apply(command, third, null));
     }
 }

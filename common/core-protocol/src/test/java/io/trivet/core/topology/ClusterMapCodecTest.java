@@ -44,7 +44,8 @@ class ClusterMapCodecTest {
                         Long.MAX_VALUE),
                 List.of(worker),
                 partitions,
-                config);
+                config,
+                StoredUsers.NONE);
 
         assertEquals(map, ClusterMapCodec.decode(ClusterMapCodec.encode(map)));
     }

@@ -2,7 +2,9 @@ package io.trivet.core.topology;
 
 import static io.trivet.fixture.FixedValues.FIRST_MAP;
 import static io.trivet.fixture.FixedValues.NEXT_MAP;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -25,6 +27,26 @@ final class ClusterMapFormatTest {
                 "published.diff",
                 NEXT_MAP);
         file.verify(ClusterMap.class);
+    }
+
+    @Test
+    void mapsWithUsers() throws IOException {
+        SampleFile file = new SampleFile(2, "cluster-maps");
+        ClusterMap map = FIRST_MAP
+                .nextVersion()
+                .raiseClusterVersion(2)
+                .users(Bytes.utf8("{}"))
+                .build();
+        file.add(STORED, "stored.users", map);
+        file.add(
+                published(next -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(FIRST_MAP, next))),
+                "published.users",
+                map);
+        file.verify();
+
+        ClusterMapDiff later = ClusterMapDiff.between(map, map.nextVersion().build());
+        assertEquals(StoredUsers.NONE, later.changedUsers());
+        assertEquals(map.users(), later.applyTo(map).orElseThrow().users());
     }
 
     private static SampleFormat<ClusterMap> published(Function<ClusterMap, byte[]> encode) {

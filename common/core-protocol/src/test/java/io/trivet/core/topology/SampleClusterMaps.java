@@ -55,7 +55,8 @@ final class SampleClusterMaps {
                         random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version)),
                 known,
                 partitions,
-                randomConfig(random, workers, step));
+                randomConfig(random, workers, step),
+                StoredUsers.NONE);
     }
 
     private static WorkerInfo randomWorker(Random random, int number) {

@@ -91,7 +91,7 @@ public final class AdminEndpoints {
         return names.requireWorker(ClusterLookup.nameFromPath(request.pathVariable()));
     }
 
-    private long timeoutMillis(ApiRequest request) {
+    long timeoutMillis(ApiRequest request) {
         return RequestFieldParser.timeoutMillis(request.query(), defaultTimeoutMillis);
     }
 
@@ -101,7 +101,7 @@ public final class AdminEndpoints {
         return ApiResponse.json(202, json).withHeader(HttpHeaders.LOCATION, "/v1/cluster");
     }
 
-    private static Throwable toProblem(Throwable failure) {
+    static Throwable toProblem(Throwable failure) {
         if (failure instanceof AdminCommand.RefusedException) {
             return new ProblemException(ProblemType.COMMAND_REFUSED, failure.getMessage());
         }

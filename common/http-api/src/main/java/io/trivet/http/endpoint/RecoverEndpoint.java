@@ -94,7 +94,7 @@ public final class RecoverEndpoint implements Endpoint {
             loss += " " + withoutSurvivor + " more have no surviving replica and will lose all their keys.";
         }
         if (mapLosesQuorum) {
-            loss += " The cluster map may lose its latest changes.";
+            loss += " The cluster map may lose its latest changes, such as the removal of a user.";
         }
         return loss + " Recovery cannot be undone, and you must never start the lost workers' databases again.";
     }

@@ -108,6 +108,18 @@ public final class Caller {
         require(new KeyCheck(KeyCheck.Kind.LIST, prefix));
     }
 
+    /** Authenticates the caller again, because the users may have changed since the request arrived. */
+    public Future<Void> requireUserManager() {
+        return origin.recheck.apply(this).map(current -> {
+            if (!user().mayManageUsers()) {
+                throw new ProblemException(
+                        ProblemType.KEY_NOT_ALLOWED,
+                        "Only an operator with all keys may see or change the users. Nothing was changed.");
+            }
+            return null;
+        });
+    }
+
     private void require(KeyCheck check) {
         checks.add(check);
         verify(check);

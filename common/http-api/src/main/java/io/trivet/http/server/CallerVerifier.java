@@ -5,6 +5,7 @@ import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.Privilege;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -94,6 +95,12 @@ final class CallerVerifier {
             return Future.failedFuture(invalid.subject()
                     .map(subject -> problem.withField(SUBJECT, subject))
                     .orElse(problem));
+        }
+        if (cause instanceof UnavailableException) {
+            return Future.failedFuture(new ProblemException(
+                    ProblemType.UNAVAILABLE,
+                    "This node has not joined the cluster yet, so it admits only emergency operators."
+                            + " Nothing was changed. Use another node, or see /health/ready."));
         }
         LOG.debug("cannot verify a token", cause);
         return Future.failedFuture(new ProblemException(

@@ -31,6 +31,7 @@ public final class RequestAudit {
     private Optional<OperationId> id = Optional.empty();
     private String leaseId = "";
     private String workers = "";
+    private String users = "";
     private OptionalInt index = OptionalInt.empty();
     private volatile boolean changeBegun;
     private boolean recorded;
@@ -70,6 +71,10 @@ public final class RequestAudit {
 
     public void setIdempotencyKey(OperationId used) {
         id = Optional.of(used);
+    }
+
+    public void setUsers(List<String> names) {
+        users = String.join(",", names);
     }
 
     public void setWorkers(List<String> names) {
@@ -133,6 +138,7 @@ public final class RequestAudit {
                 .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(() -> requestedKey(path)))
                 .with("lease_id", leaseId)
                 .with("worker", path.contains("{id}") ? pathVariable() : workers)
+                .with("users", users)
                 .with("status", status)
                 .with("problem", problem.map(known -> known.type().urn()).orElse(""))
                 .with("idempotency_key", id.map(OperationId::toString).orElse(""));
