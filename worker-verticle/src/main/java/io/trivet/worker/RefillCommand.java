@@ -126,7 +126,7 @@ public final class RefillCommand implements Callable<Integer> {
             print("Now start " + name + ", and the other workers refill it. 'trivet status' shows the progress.");
             return 0;
         }
-        if (!startUnit() || !new RefillProgress(this::readSavedMap, this::print).await()) {
+        if (!startUnit() || !new RefillProgress(this::readSavedMap, this::print).await(loop.owner())) {
             return fail("The refill of " + name + " has stalled. Do not refill another worker. Run 'trivet doctor'");
         }
         print("The refill of " + name + " is complete.");
@@ -158,7 +158,7 @@ public final class RefillCommand implements Callable<Integer> {
         // The node must not stay stopped while the question is open.
         confirm("This stops " + unit + ", and gives its worker an empty database.");
         print("Stopping " + unit + ".");
-        new SystemdUnit(unit).stop();
+        new SystemdUnit(unit).stop(loop.owner());
         return running;
     }
 

@@ -4,6 +4,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.worker.store.SavedMap;
+import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,7 +18,7 @@ record RefillProgress(Supplier<Optional<SavedMap>> database, Consumer<String> pr
     private static final long STALL_MINUTES = 30;
 
     /** Blocks until the refill is complete. Returns false if it makes no progress for a long time. */
-    boolean await() throws InterruptedException {
+    boolean await(Vertx vertx) {
         OptionalLong shown = OptionalLong.empty();
         for (long idleSeconds = 0; idleSeconds < TimeUnit.MINUTES.toSeconds(STALL_MINUTES); idleSeconds++) {
             OptionalLong left = database.get().map(RefillProgress::movesLeft).orElse(shown);
@@ -29,7 +30,7 @@ record RefillProgress(Supplier<Optional<SavedMap>> database, Consumer<String> pr
                 shown = left;
                 idleSeconds = 0;
             }
-            TimeUnit.SECONDS.sleep(1);
+            vertx.timer(1, TimeUnit.SECONDS).await();
         }
         return false;
     }

@@ -1,6 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.server.NodeServer;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -16,13 +17,13 @@ record SystemdUnit(String name) {
     }
 
     /** Fails without stopping the node if a quorum needs it. */
-    void stop() throws IOException, InterruptedException {
+    void stop(Vertx vertx) throws IOException, InterruptedException {
         for (int second = 0; isStarted() && property("StatusText").contains(NodeServer.NEEDED); second++) {
             if (second == NEEDED_SECONDS) {
                 throw new IllegalStateException(NodeServer.NEEDED
                         + ", so it keeps running. Start the other workers, or wait for an earlier refill to finish");
             }
-            TimeUnit.SECONDS.sleep(1);
+            vertx.timer(1, TimeUnit.SECONDS).await();
         }
         if (!run("stop")) {
             throw new IllegalStateException("the unit did not stop. Check --unit, and run this command as root");

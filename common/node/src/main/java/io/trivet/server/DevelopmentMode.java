@@ -1,11 +1,11 @@
 package io.trivet.server;
 
+import io.vertx.core.Vertx;
 import io.vertx.core.file.FileSystem;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The option {@code --dev}: the defaults, the temporary data and the greeting of a node that is the whole cluster. */
@@ -40,11 +40,15 @@ final class DevelopmentMode {
         return !value("CLUSTER_PORT").equals(Optional.of("off"));
     }
 
-    /** Blocks until the node is ready. */
-    void greet(GatewayServer node, PrintWriter out) throws InterruptedException {
-        while (!node.problems().isEmpty()) {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        }
+    void greetWhenReady(Vertx vertx, GatewayServer node, PrintWriter out) {
+        vertx.setPeriodic(POLL_MILLIS, timer -> {
+            if (node.problems().isEmpty() && vertx.cancelTimer(timer)) {
+                greet(node, out);
+            }
+        });
+    }
+
+    private void greet(GatewayServer node, PrintWriter out) {
         String dataDir = value("DATA_DIR").orElse("your PostgreSQL");
         out.printf(
                 """

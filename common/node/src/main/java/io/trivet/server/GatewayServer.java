@@ -154,7 +154,7 @@ public final class GatewayServer {
     /** Any thread may call this. */
     Future<Void> leaveBeforeStop() {
         return callOnMainLoop(() -> new LeaveBeforeStop(membership.scheduler(), this::leave, this::lacksQuorum)
-                .run(settings.stopTimeout()));
+                .run(settings.node().stopTimeout()));
     }
 
     /** Whether this node has joined, but has found too few workers to serve any key. Any thread may call this. */

@@ -110,7 +110,7 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         if (eventLoops < 1) {
             throw wrongUsage("--event-loops must be at least 1.");
         }
@@ -134,12 +134,9 @@ public final class NodeMain implements Callable<Integer> {
             return EXIT_START_FAILED;
         }
         if (verticle instanceof NodeVerticle node) {
-            if (development.isPresent()) {
-                development
-                        .get()
-                        .greet(node.server().gateway(), spec.commandLine().getOut());
-            }
-            SystemdNotifier.follow(node.server());
+            development.ifPresent(mode -> mode.greetWhenReady(
+                    vertx, node.server().gateway(), spec.commandLine().getOut()));
+            SystemdNotifier.startIfAsked(vertx, node.server());
         }
         return 0;
     }

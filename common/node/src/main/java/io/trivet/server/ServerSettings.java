@@ -23,9 +23,7 @@ import java.util.Optional;
 
 /** The settings that workers and controllers have in common. */
 public record ServerSettings(
-        String name,
-        String zone,
-        Duration stopTimeout,
+        Node node,
         Logs logs,
         HttpListenerSettings http,
         ClusterSettings cluster,
@@ -61,6 +59,8 @@ public record ServerSettings(
     private static final SettingGroup GROUP =
             new SettingGroup("Every node", List.of(NAME, ZONE, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL), List.of());
 
+    public record Node(String name, String zone, Duration stopTimeout) {}
+
     /**
      * The format and level of the node's own log, and its audit log if that is on.
      *
@@ -89,13 +89,19 @@ public record ServerSettings(
         return List.copyOf(groups);
     }
 
+    public String name() {
+        return node.name();
+    }
+
+    public String zone() {
+        return node.zone();
+    }
+
     public static ServerSettings read(Configuration configuration) {
         ClusterSettings cluster = ClusterSettings.read(configuration);
         HttpListenerSettings http = HttpListenerSettings.read(configuration, cluster.host());
         return new ServerSettings(
-                configuration.get(NAME),
-                configuration.get(ZONE),
-                configuration.get(STOP_TIMEOUT),
+                new Node(configuration.get(NAME), configuration.get(ZONE), configuration.get(STOP_TIMEOUT)),
                 new Logs(
                         configuration.get(LOG_FORMAT),
                         configuration.get(LOG_LEVEL),
