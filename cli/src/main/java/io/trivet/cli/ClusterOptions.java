@@ -84,7 +84,7 @@ final class ClusterOptions {
 
     /** Ignores TRIVET_URL, which scripts for release 1.0.0 set while 'trivet users' changes a file. */
     boolean namesCluster(Map<String, String> environment) {
-        return url != null || tokenFile != null;
+        return url != null || tokenFile != null || ClientFile.find(environment).isPresent();
     }
 
     boolean json() {
