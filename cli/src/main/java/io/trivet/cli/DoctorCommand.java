@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
 @Command(
         description = {
             "Checks the cluster, and says what to fix.",
-            "It covers nodes, partitions, the network, clocks, versions, zones, PostgreSQL and linked sites."
+            "It covers nodes, partitions, the network, clocks, versions, settings, expiry dates, backups, disks,"
+                    + " zones, PostgreSQL and linked sites."
                     + " It changes nothing. The exit code is 8 if it finds a problem, and 0 if it finds only warnings."
         },
         footer = {

@@ -2752,6 +2752,14 @@ components:
           type: object
           description: The fastest of five round trips, by the names of the sender and the receiver
           additionalProperties: { type: object, additionalProperties: { type: integer } }
+        disks:
+          type: object
+          description: The disk of each worker that measures it, by the worker's name
+          additionalProperties:
+            type: object
+            properties:
+              free_bytes: { type: integer }
+              size_bytes: { type: integer }
     Partitions:
       type: object
       required: [map_version, partitions]

@@ -13,6 +13,7 @@ record Diagnosis(Examination found) {
         NetworkChecks network = new NetworkChecks(found);
         ReplicaChecks replicas = new ReplicaChecks(found);
         PostgresChecks postgres = new PostgresChecks(found);
+        UpkeepChecks upkeep = new UpkeepChecks(found);
         return List.of(
                 nodes.nodes(),
                 nodes.databases(),
@@ -21,6 +22,11 @@ record Diagnosis(Examination found) {
                 network.network(),
                 network.clocks(),
                 nodes.versions(),
+                upkeep.configuration(),
+                upkeep.certificates(),
+                upkeep.tokens(),
+                upkeep.backups(),
+                upkeep.disks(),
                 replicas.zones(),
                 replicas.sharedServers(),
                 postgres.versions(),
@@ -43,7 +49,18 @@ record Diagnosis(Examination found) {
                 .put(
                         "checks",
                         new JsonArray(checks.stream().map(CheckResult::toJson).toList()))
-                .put("round_trip_micros", roundTrips());
+                .put("round_trip_micros", roundTrips())
+                .put("disks", disks());
+    }
+
+    private JsonObject disks() {
+        JsonObject byNode = new JsonObject();
+        for (String node : found.nodesWithDisk()) {
+            long free = found.reading(node, InventorySource.DISK_FREE);
+            long size = found.reading(node, InventorySource.DISK_SIZE);
+            byNode.put(node, JsonObject.of("free_bytes", free, "size_bytes", size));
+        }
+        return byNode;
     }
 
     private JsonObject roundTrips() {

@@ -1,6 +1,8 @@
 package io.trivet.doctor;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.site.SiteStatus;
@@ -10,6 +12,7 @@ import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.Postgres;
+import io.trivet.transport.message.NodeInventory;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
@@ -32,6 +35,8 @@ public final class Doctor {
     private final Scheduler scheduler;
     private final NodeList nodeList;
     private final ClusterInfo cluster;
+    private final InventorySource inventory;
+    private final long startMillis;
     private final LinkProbe probe;
     private final SameServerWarning sameServer;
     private final CachedResult<NodeFacts> facts;
@@ -45,11 +50,14 @@ public final class Doctor {
             Scheduler scheduler,
             NodeList nodeList,
             ClusterInfo cluster,
-            Predicate<String> isRelayed) {
+            Predicate<String> isRelayed,
+            InventorySource inventory) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.nodeList = nodeList;
         this.cluster = cluster;
+        this.inventory = inventory;
+        this.startMillis = scheduler.nowMillis();
         this.probe = new LinkProbe(endpoint, scheduler, isRelayed);
         this.sameServer = new SameServerWarning(this, scheduler, nodeList, cluster);
         this.facts = new CachedResult<>(scheduler, this::measure);
@@ -76,8 +84,11 @@ public final class Doctor {
         return diagnosis.get();
     }
 
-    /** Answers {@link RpcRequest.GetClock} and {@link RpcRequest.GetFacts}. */
+    /** Answers {@link RpcRequest.GetClock}, {@link RpcRequest.GetInventory} and {@link RpcRequest.GetFacts}. */
     public Future<RpcResponse> answer(RpcRequest request) {
+        if (request instanceof RpcRequest.GetInventory) {
+            return Future.succeededFuture(new RpcResponse.Inventory(ownInventory(false)));
+        }
         return request instanceof RpcRequest.GetClock
                 ? Future.succeededFuture(new RpcResponse.Clock(scheduler.wallClockMillis()))
                 : ownFacts().map(RpcResponse.Facts::new);
@@ -88,9 +99,15 @@ public final class Doctor {
     }
 
     Future<NodeFacts> factsOf(NodeInfo node) {
-        return endpoint.send(
-                        node.address(EventBusAddresses.MAIN_ENDPOINT), new RpcRequest.GetFacts(), FACTS_TIMEOUT_MILLIS)
-                .map(response -> ((RpcResponse.Facts) response).facts());
+        return ask(node, new RpcRequest.GetFacts()).map(response -> ((RpcResponse.Facts) response).facts());
+    }
+
+    private Future<RpcResponse> ask(NodeInfo node, RpcRequest request) {
+        return endpoint.send(node.address(EventBusAddresses.MAIN_ENDPOINT), request, FACTS_TIMEOUT_MILLIS);
+    }
+
+    private NodeInventory ownInventory(boolean withTokens) {
+        return inventory.take(scheduler.nowMillis() - startMillis, withTokens);
     }
 
     private Future<NodeFacts> measure() {
@@ -109,9 +126,15 @@ public final class Doctor {
     private Future<Examination> examine() {
         String self = self();
         Map<String, NodeFacts> byNode = new TreeMap<>();
+        Map<String, NodeInventory> inventories = new TreeMap<>(Map.of(self, ownInventory(true)));
+        int clusterVersion = cluster.map().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER);
         List<Future<?>> answers = new ArrayList<>();
         for (NodeInfo node : otherLiveNodes()) {
             answers.add(factsOf(node).map(answer -> byNode.put(node.name(), answer)));
+            if (clusterVersion >= Release.SECOND_CLUSTER_VERSION) {
+                answers.add(ask(node, new RpcRequest.GetInventory())
+                        .map(answer -> inventories.put(node.name(), ((RpcResponse.Inventory) answer).inventory())));
+            }
         }
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();
@@ -124,7 +147,9 @@ public final class Doctor {
                         cluster.map().map(cluster::partitionHealth),
                         cluster.activeController(),
                         byNode,
-                        Optional.ofNullable(siteStatus.result())));
+                        Optional.ofNullable(siteStatus.result()),
+                        inventories,
+                        scheduler.wallClockMillis() / 1_000));
     }
 
     /** Leaves out silent nodes, so that a node that is down does not delay the result. */

@@ -5,11 +5,15 @@ import io.trivet.core.topology.PartitionHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeFacts;
 import io.trivet.transport.message.NodeFacts.Postgres;
+import io.trivet.transport.message.NodeInventory;
+import io.trivet.transport.message.NodeInventory.Reading;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Everything that a {@link Diagnosis} is based on.
@@ -18,6 +22,7 @@ import java.util.TreeMap;
  * @param partitions empty if that node has no cluster map
  * @param facts by name, the answer of each node that has answered
  * @param sites the body of {@code GET /v1/sites}, or empty if that node could not read it
+ * @param inventories by name; before cluster version 2, only that of the asking node
  */
 record Examination(
         String self,
@@ -25,7 +30,9 @@ record Examination(
         Optional<PartitionHealth> partitions,
         Optional<String> activeController,
         Map<String, NodeFacts> facts,
-        Optional<JsonObject> sites) {
+        Optional<JsonObject> sites,
+        Map<String, NodeInventory> inventories,
+        long nowSeconds) {
 
     /** A worker that is down may share its name with the worker that has replaced it. */
     boolean hasAnswered(NodeStatus node) {
@@ -46,6 +53,32 @@ record Examination(
         }
         return Optional.of(worker.stats().database())
                 .filter(state -> !state.equals(NodeStatus.Stats.OK) && !state.equals(NodeStatus.Stats.LEAVING));
+    }
+
+    Stream<Reading> readings(String node, String gauge) {
+        return Stream.ofNullable(inventories.get(node))
+                .flatMap(inventory -> inventory.readings().stream())
+                .filter(reading -> reading.gauge().equals(gauge));
+    }
+
+    /** Returns 0 if the node lacks this gauge. */
+    long reading(String node, String gauge) {
+        return readings(node, gauge).mapToLong(Reading::value).sum();
+    }
+
+    List<String> nodesWithDisk() {
+        return inventories.keySet().stream()
+                .filter(node -> reading(node, InventorySource.DISK_SIZE) > 0)
+                .toList();
+    }
+
+    /** Names the nodes that could not be examined, so that a good result does not speak for them. */
+    static String describeGaps(List<NodeStatus> expected, Set<String> examined) {
+        List<String> missing = expected.stream()
+                .map(node -> node.node().name())
+                .filter(name -> !examined.contains(name))
+                .toList();
+        return missing.isEmpty() ? "" : " Not checked: " + CheckResult.list(missing) + ".";
     }
 
     /** Returns the PostgreSQL servers that could be examined, by the name of their worker. */

@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks that all nodes and their databases are up, that a controller is active, and that the versions match. */
 record NodeChecks(Examination found) {
+    private static final int MANY_CRASHES = 3;
+
     CheckResult nodes() {
         if (isAlone()) {
             return CheckResult.skipped("nodes", found.self() + " knows no other node.");
@@ -35,8 +38,13 @@ record NodeChecks(Examination found) {
             }
         }
         int workers = found.workers().size();
-        String all = count(workers, "worker") + " and " + count(found.nodes().size() - workers, "controller");
-        return CheckResult.of("nodes", all + " answer.", findings);
+        int controllers = found.nodes().size() - workers;
+        long both = found.workers().stream().filter(NodeStatus::runsController).count();
+        String all = count(workers, "worker") + (controllers == 0 ? "" : " and " + count(controllers, "controller"));
+        String roles = both == 0
+                ? ""
+                : " A controller runs in " + (both == workers ? "each worker." : count(both, "worker") + ".");
+        return CheckResult.of("nodes", all + (found.nodes().size() == 1 ? " answers." : " answer.") + roles, findings);
     }
 
     /** Such a node knows nothing about the cluster, which may be healthy. */
@@ -54,6 +62,10 @@ record NodeChecks(Examination found) {
                     what,
                     "Clients do not need a controller, but this one cannot manage the cluster.",
                     look + " If you stopped it on purpose, the cluster forgets it after 10 minutes.");
+        }
+        if (holdsReplicas(node) && !new ReplicaChecks(found).hasQuorum()) {
+            String recover = " If it is gone for good, follow docs/how-to/recover.md.";
+            return new Finding(PROBLEM, what, "Its replicas are missing, and a quorum may need them.", look + recover);
         }
         String fix = look + " If it is gone for good, run \"trivet remove " + name + "\".";
         return holdsReplicas(node)
@@ -86,7 +98,9 @@ record NodeChecks(Examination found) {
         return CheckResult.of(
                 "databases",
                 "PostgreSQL answers on " + count(workers.size(), "worker") + ".",
-                workers.stream().flatMap(worker -> database(worker).stream()).toList());
+                workers.stream()
+                        .flatMap(worker -> Stream.concat(database(worker).stream(), crashes(worker)))
+                        .toList());
     }
 
     private Optional<Finding> database(NodeStatus worker) {
@@ -107,6 +121,18 @@ record NodeChecks(Examination found) {
                         .filter(finding -> !error.isEmpty()));
     }
 
+    private Stream<Finding> crashes(NodeStatus worker) {
+        String name = worker.node().name();
+        return found.readings(name, InventorySource.CRASHES)
+                .filter(crashes -> crashes.value() > 0)
+                .map(crashes -> new Finding(
+                        crashes.value() >= MANY_CRASHES ? PROBLEM : WARNING,
+                        "The PostgreSQL of " + name + " has crashed " + count(crashes.value(), "time")
+                                + " in the last 10 minutes.",
+                        "The worker restarts it, but its replicas are missing meanwhile.",
+                        "Read the log of " + name + ". Common causes are a full disk and a lack of memory."));
+    }
+
     private static String sentence(String reason) {
         return reason.endsWith(".") ? reason : reason + ".";
     }
@@ -118,8 +144,10 @@ record NodeChecks(Examination found) {
         Finding none = new Finding(
                 PROBLEM,
                 "No controller is active.",
-                "Clients are still served, but nobody replaces lost replicas, adds workers or runs admin commands.",
-                "Start a controller. If one runs, read its log: it needs a majority of the map voters.");
+                "Nobody replaces lost replicas, adds workers or runs admin commands.",
+                new ReplicaChecks(found).hasQuorum()
+                        ? "Start a controller. If one runs, read its log: it needs a majority of the map voters."
+                        : "Start a controller. If workers are lost for good, then follow docs/how-to/recover.md.");
         Optional<String> active = found.activeController().filter(found.facts()::containsKey);
         return CheckResult.of(
                 "controller", active.orElse("") + " is active.", active.isEmpty() ? List.of(none) : List.of());

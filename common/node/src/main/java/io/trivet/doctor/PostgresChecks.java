@@ -128,13 +128,7 @@ record PostgresChecks(Examination found) {
                 : CheckResult.of(name, ifHealthy + describeGaps(found), findings);
     }
 
-    /** Names the workers whose server could not be examined, so that a good result does not speak for them. */
     static String describeGaps(Examination found) {
-        Map<String, Postgres> examined = found.postgres();
-        List<String> missing = found.workers().stream()
-                .map(worker -> worker.node().name())
-                .filter(name -> !examined.containsKey(name))
-                .toList();
-        return missing.isEmpty() ? "" : " Not checked: " + list(missing) + ".";
+        return Examination.describeGaps(found.workers(), found.postgres().keySet());
     }
 }

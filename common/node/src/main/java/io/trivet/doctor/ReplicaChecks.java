@@ -54,31 +54,45 @@ record ReplicaChecks(Examination found) {
                 findings);
     }
 
+    /** Whether all partitions and the cluster map are known to have a quorum. */
+    boolean hasQuorum() {
+        return found.partitions()
+                .filter(known -> unavailable(new PartitionHealth(known.map(), unusableWorkers()))
+                        .isEmpty())
+                .isPresent();
+    }
+
     /** Does not wait for {@code DOWN_AFTER}, so that this check agrees with the checks of nodes and databases. */
     private WorkerSet unusableWorkers() {
-        int[] failing = found.workers().stream()
+        return found.partitions().orElseThrow().down().union(failingWorkers());
+    }
+
+    private WorkerSet failingWorkers() {
+        return WorkerSet.of(found.workers().stream()
                 .filter(worker -> !found.hasAnswered(worker)
                         || found.databaseFailure(worker).isPresent())
                 .flatMapToInt(worker -> worker.node().number().stream())
-                .toArray();
-        return found.partitions().orElseThrow().down().union(WorkerSet.of(failing));
+                .toArray());
     }
 
-    private static Optional<Finding> unavailable(PartitionHealth health) {
+    private Optional<Finding> unavailable(PartitionHealth health) {
         long partitions = health.unavailable().count();
         boolean mapToo = health.isUnavailable(ClusterMap.MAP_PARTITION);
         if (partitions == 0 && !mapToo) {
             return Optional.empty();
         }
+        String down = downWorkers(health);
         return Optional.of(new Finding(
                 PROBLEM,
                 "A quorum is missing for " + share(health.map(), partitions) + (mapToo ? " and the cluster map." : "."),
                 "Keys without a quorum cannot be read or written, and a cluster map without a quorum cannot change.",
-                "Bring back " + downWorkers(health) + " with the original databases. If they are lost for good,"
-                        + " see \"trivet recover --help\"."));
+                down.isEmpty()
+                        ? "All workers answer. Wait until they have started, and read their logs."
+                        : "Bring back " + down + " with the original databases. If they are lost for good, use"
+                                + " \"trivet recover\" as docs/how-to/recover.md describes."));
     }
 
-    private static Optional<Finding> underReplicated(PartitionHealth health) {
+    private Optional<Finding> underReplicated(PartitionHealth health) {
         long partitions = health.underReplicated()
                 .filter(partition -> !health.isUnavailable(partition))
                 .count();
@@ -96,10 +110,14 @@ record ReplicaChecks(Examination found) {
                                 + " after REPLACE_AFTER, or at once after \"trivet rebalance\"."));
     }
 
-    private static String downWorkers(PartitionHealth health) {
+    /** A restarted survivor counts as down while it waits for the others, but nobody must give it up as lost. */
+    private String downWorkers(PartitionHealth health) {
+        WorkerSet failing = failingWorkers();
+        Set<String> working = found.postgres().keySet();
         WorkerSet needed = health.map().workersWithReplicas();
         return list(health.map().workers().stream()
                 .filter(worker -> health.down().contains(worker.number()) && needed.contains(worker.number()))
+                .filter(worker -> failing.contains(worker.number()) || !working.contains(worker.name()))
                 .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
                 .map(WorkerInfo::name)
                 .toList());

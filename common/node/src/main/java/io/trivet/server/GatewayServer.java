@@ -6,6 +6,7 @@ import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
 import io.trivet.doctor.Doctor;
+import io.trivet.doctor.InventorySource;
 import io.trivet.http.HttpResources;
 import io.trivet.http.NodeTelemetry;
 import io.trivet.http.backend.ReadinessMonitor;
@@ -102,12 +103,7 @@ public final class GatewayServer {
         this.security = new HttpSecurity(vertx, membership.scheduler(), settings, metrics);
         membership.maps().onNewer(security::useUsersOf);
         this.shared = createShared();
-        this.doctor = new Doctor(
-                endpoint,
-                membership.scheduler(),
-                membership.nodeList(),
-                shared.cluster(),
-                membership.relays()::isRelayed);
+        this.doctor = createDoctor();
         this.mainLoop = new GatewayLoop(vertx, shared, membership.scheduler(), endpoint);
         shared.loops().add(mainLoop);
         mainLoop.followCluster(Runnable::run);
@@ -129,6 +125,18 @@ public final class GatewayServer {
         http.start(vertx, cluster, telemetry);
         List<GatewayLoop> loops = new CopyOnWriteArrayList<>();
         return new GatewayLoop.Node(settings, membership, cluster, telemetry, http, loops, this::leave, () -> leaving);
+    }
+
+    private Doctor createDoctor() {
+        InventorySource inventory = new InventorySource(metrics, settings.shared(), security::usersFileHash);
+        membership.connection().withCertificates(inventory::includeAuthorities);
+        return new Doctor(
+                endpoint,
+                membership.scheduler(),
+                membership.nodeList(),
+                shared.cluster(),
+                membership.relays()::isRelayed,
+                inventory);
     }
 
     private Heartbeat.Role role() {

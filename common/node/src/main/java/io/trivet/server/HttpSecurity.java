@@ -90,6 +90,10 @@ final class HttpSecurity {
                 .onSuccess(opened -> oidc.ifPresent(OidcVerifier::start));
     }
 
+    String usersFileHash() {
+        return authentication.fileHash();
+    }
+
     /** Otherwise a wrong or expired file would look like an outage of the provider. */
     private void watchAuthorities(Path file) {
         ReloadingTls.load(new TlsFiles("OIDC_CA", Optional.of(file), Optional.empty(), Optional.empty()))

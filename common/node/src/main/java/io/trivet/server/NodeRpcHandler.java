@@ -41,7 +41,9 @@ final class NodeRpcHandler implements RpcHandler {
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
         if (request instanceof RpcRequest.GetMap) {
             return Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
-        } else if (request instanceof RpcRequest.GetFacts || request instanceof RpcRequest.GetClock) {
+        } else if (request instanceof RpcRequest.GetFacts
+                || request instanceof RpcRequest.GetInventory
+                || request instanceof RpcRequest.GetClock) {
             return doctor.handle(from, request);
         } else if (request instanceof RpcRequest.GetLineage getLineage) {
             return lineages.latestLineage(getLineage.identity()).map(RpcResponse.Lineage::new);

@@ -3,6 +3,7 @@ package io.trivet.server;
 import io.trivet.audit.AuditSettings;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.OidcSettings;
+import io.trivet.doctor.InventorySource;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.WatchSettings;
@@ -15,6 +16,7 @@ import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
 import io.trivet.telemetry.Logging;
 import io.trivet.transport.cluster.ClusterSettings;
+import io.trivet.transport.message.NodeInventory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,8 @@ public record ServerSettings(
         HttpApiSettings api,
 
         WatchSettings watch,
-        FailureDetectionSettings detection) {
+        FailureDetectionSettings detection,
+        List<NodeInventory.Shared> shared) {
     private static final Setting<String> NAME = Setting.required(
             "NAME", SettingType.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
     private static final Setting<String> ZONE = Setting.of(
@@ -111,6 +114,7 @@ public record ServerSettings(
                 cluster,
                 HttpApiSettings.read(configuration, http, cluster.tls().certificateName()),
                 WatchSettings.read(configuration),
-                FailureDetectionSettings.read(configuration));
+                FailureDetectionSettings.read(configuration),
+                InventorySource.sharedSettings(configuration));
     }
 }

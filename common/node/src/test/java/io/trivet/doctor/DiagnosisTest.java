@@ -124,7 +124,9 @@ final class DiagnosisTest {
                         .filter(any -> hasMap),
                 Optional.of("c1"),
                 facts,
-                Optional.of(new JsonObject(sites))));
+                Optional.of(new JsonObject(sites)),
+                Map.of(),
+                0));
     }
 
     /** Expects exactly these findings, each given by its beginning. */
@@ -184,6 +186,17 @@ final class DiagnosisTest {
                 "WARNING databases: w2 could not examine its PostgreSQL server: timed out.",
                 "PROBLEM partitions: A quorum is missing for 2 of 4 partitions and the cluster map.",
                 "PROBLEM partitions: Replicas are missing for 2 of 4");
+    }
+
+    @Test
+    void pointsToTheRecoveryOnlyWithoutAQuorum() {
+        w.get(1).answers = false;
+        String advice = diagnosis().toJson().encode();
+        assertTrue(advice.contains("trivet remove w1") && !advice.contains("recover"), advice);
+        w.get(2).answers = false;
+        c1.answers = false;
+        advice = diagnosis().toJson().encode();
+        assertTrue(advice.contains("recover.md") && !advice.matches(".*(trivet remove|still served).*"), advice);
     }
 
     @Test

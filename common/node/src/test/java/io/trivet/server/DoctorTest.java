@@ -7,7 +7,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.doctor.Doctor;
+import io.trivet.doctor.InventorySource;
+import io.trivet.fixture.FixedValues;
+import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNode;
+import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.NodeFacts;
@@ -25,9 +29,11 @@ import org.slf4j.LoggerFactory;
 final class DoctorTest {
     private final RpcClientFixture fixture = new RpcClientFixture();
     private final List<Doctor> doctors = new ArrayList<>();
+    private final ClusterMapTracker maps = new ClusterMapTracker();
     private int queries;
 
     DoctorTest() {
+        maps.offer(FixedValues.withFirstClusterVersion(fixture.map));
         for (int number = 0; number < 3; number++) {
             InMemoryNode node = fixture.workers.get(number);
             int index = number;
@@ -35,8 +41,10 @@ final class DoctorTest {
                     EventBusAddresses.MAIN_ENDPOINT,
                     (from, request) -> doctors.get(index).answer(request));
             ClusterStateView cluster = new ClusterStateView(
-                    node.nodeList(), fixture.maps, fixture.availability, "w" + number, Heartbeat.Role.WORKER);
-            doctors.add(new Doctor(endpoint, node.scheduler(), node.nodeList(), cluster, address -> false));
+                    node.nodeList(), maps, fixture.availability, "w" + number, Heartbeat.Role.WORKER);
+            InventorySource inventory =
+                    new InventorySource(new Metrics("w" + number), List.of(), () -> "file" + index / 2);
+            doctors.add(new Doctor(endpoint, node.scheduler(), node.nodeList(), cluster, address -> false, inventory));
             doctors.get(index).includePostgres(() -> query("server" + index / 2));
         }
     }
@@ -62,6 +70,19 @@ final class DoctorTest {
         assertEquals(Set.of("w0", "w1"), answeredWithin(2_200));
         fixture.network.advance(1_000);
         assertEquals(Set.of("w0", "w1"), answeredWithin(50));
+    }
+
+    /** A node of release 1.0.0 would drop the whole batch with that request. */
+    @Test
+    void asksForInventoriesOnlyAfterTheFinalization() {
+        Future<JsonObject> before = doctors.get(0).diagnose();
+        fixture.network.advance(2_000);
+        assertTrue(before.result().encode().contains("compare with. Not checked: w1, w2."));
+        maps.offer(
+                maps.newest().orElseThrow().nextVersion().raiseClusterVersion(2).build());
+        Future<JsonObject> after = doctors.get(0).diagnose();
+        fixture.network.advance(2_000);
+        assertTrue(after.result().encode().contains("USERS_FILE differs: one version on w0, w1; one version on w2."));
     }
 
     @Test

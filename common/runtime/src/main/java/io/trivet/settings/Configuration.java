@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The validated settings of a node, read once from JSON and the environment. */
 public final class Configuration {
@@ -67,6 +68,11 @@ public final class Configuration {
                         () -> new IllegalStateException("required setting is not in any group: " + setting.name()));
     }
 
+    /** Returns the settings that this kind of node has. */
+    public Stream<Setting<?>> settings() {
+        return groups.stream().flatMap(group -> group.settings().stream());
+    }
+
     /** Returns whether the environment has a {@code TRIVET_TOKEN}. */
     public boolean ignoredClientToken() {
         return ignoredClientToken;
@@ -75,8 +81,7 @@ public final class Configuration {
     /** Returns the explicitly set values for the log and for reports, with secrets masked. */
     public Map<String, String> explicitValues() {
         Map<String, String> shown = new TreeMap<>(values);
-        groups.stream()
-                .flatMap(group -> group.settings().stream())
+        settings()
                 .filter(Setting::secret)
                 .forEach(secret -> shown.computeIfPresent(secret.name(), (name, value) -> HIDDEN));
         return shown;

@@ -12,6 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -92,6 +93,10 @@ public final class Metrics {
                 .tags(labels)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
+    }
+
+    public Collection<Gauge> findGauges(String name) {
+        return registry.find(PREFIX + name).gauges();
     }
 
     /** Returns all metrics in Prometheus' text format. */

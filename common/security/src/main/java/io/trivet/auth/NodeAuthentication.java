@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class NodeAuthentication {
     private final Authenticator authenticator;
     private volatile Supplier<UserDirectory> users = () -> UserDirectory.EMPTY;
     private volatile Consumer<Map<List<String>, Long>> tokenExpiry = times -> {};
+    private volatile String fileHash = "";
 
     public NodeAuthentication(Vertx vertx, AuthSettings settings, Optional<TokenVerifier> verifier) {
         this.vertx = vertx;
@@ -57,7 +59,7 @@ public final class NodeAuthentication {
     public Future<Void> start(String httpHost, boolean https) {
         return vertx.executeBlocking(() -> {
                     checkExposure(httpHost, https);
-                    return settings.usersFile().map(NodeAuthentication::load);
+                    return settings.usersFile().map(this::load);
                 })
                 .map(loaded -> {
                     loaded.ifPresent(this::follow);
@@ -96,8 +98,18 @@ public final class NodeAuthentication {
         tokenExpiry.accept(times);
     }
 
-    private static ReloadingFiles<UserDirectory> load(Path file) {
-        return ReloadingFiles.load("USERS_FILE", List.of(file), texts -> UsersJson.parse(file, texts.get(file)));
+    private ReloadingFiles<UserDirectory> load(Path file) {
+        return ReloadingFiles.load("USERS_FILE", List.of(file), texts -> {
+            UserDirectory valid = UsersJson.parse(file, texts.get(file));
+            fileHash =
+                    HexFormat.of().formatHex(StoredToken.hash(texts.get(file)).array());
+            return valid;
+        });
+    }
+
+    /** The hash of the users file that is in use, or an empty string without a file. */
+    public String fileHash() {
+        return fileHash;
     }
 
     private void checkExposure(String host, boolean https) {

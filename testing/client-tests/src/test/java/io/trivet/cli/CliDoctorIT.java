@@ -36,15 +36,17 @@ class CliDoctorIT {
                         StatusCommands.objects(new JsonObject(doctor(" -o json")), "checks")
                                 .filter(check -> check.getString("status").matches("problem|skipped"))
                                 .map(check -> check.getString("name"))
+                                // The result for the disks depends on the machine.
+                                .filter(name -> !name.equals("disks"))
                                 .toList()));
     }
 
     @Test
     void doctorReportAndStatusFindAPausedWorker() {
-        awaitProblems("zones", "postgres-settings");
+        awaitProblems("backups", "zones", "postgres-settings");
 
         cluster.pause("w3");
-        awaitProblems("nodes", "partitions", "zones", "postgres-settings");
+        awaitProblems("nodes", "partitions", "backups", "zones", "postgres-settings");
         Waits.within(Duration.ofMinutes(1)).untilAsserted(() -> {
             String text = doctor("");
             assertTrue(text.matches("(?s)PROBLEM +nodes +w3 .*Why: .*Fix: Check that w3 runs.*"), text);

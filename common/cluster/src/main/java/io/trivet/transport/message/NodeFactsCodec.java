@@ -6,8 +6,10 @@ import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.message.NodeFacts.Settings;
+import io.trivet.transport.message.NodeInventory.Reading;
+import io.trivet.transport.message.NodeInventory.Shared;
 
-/** Encodes {@link NodeFacts}. */
+/** Encodes {@link NodeFacts} and {@link NodeInventory}. */
 final class NodeFactsCodec {
     private static final int MIN_LINK_BYTES = 11;
 
@@ -24,6 +26,27 @@ final class NodeFactsCodec {
                 in.readList(MIN_LINK_BYTES, NodeFactsCodec::readLink),
                 in.readOptional(NodeFactsCodec::readPostgres),
                 in.readString());
+    }
+
+    static void writeInventory(ByteWriter out, NodeInventory inventory) {
+        out.writeVarint(inventory.uptimeMillis());
+        out.writeList(inventory.readings(), (to, reading) -> {
+            to.writeString(reading.gauge());
+            to.writeString(reading.subject());
+            to.writeFixed(reading.value());
+        });
+        out.writeList(inventory.shared(), (to, shared) -> {
+            to.writeString(shared.name());
+            to.writeString(shared.fingerprint());
+            to.writeString(shared.shown());
+        });
+    }
+
+    static NodeInventory readInventory(ByteReader in) {
+        return new NodeInventory(
+                in.readVarint(),
+                in.readList(10, from -> new Reading(from.readString(), from.readString(), from.readFixedLong())),
+                in.readList(3, from -> new Shared(from.readString(), from.readString(), from.readString())));
     }
 
     private static void writeLink(ByteWriter out, Link link) {

@@ -39,6 +39,7 @@ public final class RpcCodec {
     private static final int GET_FACTS = 14;
     private static final int GET_CLOCK = 15;
     private static final int LINK = 16;
+    private static final int GET_INVENTORY = 17;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -55,6 +56,7 @@ public final class RpcCodec {
     private static final int FACTS = 11;
     private static final int CLOCK = 12;
     private static final int LINK_PAGE = 13;
+    private static final int INVENTORY = 14;
 
     static final int MIN_LISTED_KEY_BYTES = 16;
     private static final List<Status> STATUSES =
@@ -118,6 +120,8 @@ public final class RpcCodec {
             out.writeBoolean(listing.includeValues());
         } else if (request instanceof RpcRequest.GetFacts) {
             out.writeByte(GET_FACTS);
+        } else if (request instanceof RpcRequest.GetInventory) {
+            out.writeByte(GET_INVENTORY);
         } else if (request instanceof RpcRequest.GetClock) {
             out.writeByte(GET_CLOCK);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
@@ -147,6 +151,7 @@ public final class RpcCodec {
             case EXECUTE -> new RpcRequest.Execute(OperationCodec.readRequest(in));
             case GET_MAP -> new RpcRequest.GetMap();
             case GET_FACTS -> new RpcRequest.GetFacts();
+            case GET_INVENTORY -> new RpcRequest.GetInventory();
             case GET_CLOCK -> new RpcRequest.GetClock();
             case GET_LINEAGE -> new RpcRequest.GetLineage(in.readUuid());
             case DECLARE_LOST -> new RpcRequest.DeclareLost(in.readUuid(), in.readList(16, ByteReader::readUuid));
@@ -189,9 +194,18 @@ public final class RpcCodec {
         } else if (response instanceof RpcResponse.Lineage lineage) {
             out.writeByte(LINEAGE);
             out.writeOptional(lineage.lineage(), HeartbeatCodec::writeLineage);
-        } else if (response instanceof RpcResponse.Facts facts) {
+        } else {
+            writeQueryResult(out, response);
+        }
+    }
+
+    private static void writeQueryResult(ByteWriter out, RpcResponse response) {
+        if (response instanceof RpcResponse.Facts facts) {
             out.writeByte(FACTS);
             NodeFactsCodec.write(out, facts.facts());
+        } else if (response instanceof RpcResponse.Inventory inventory) {
+            out.writeByte(INVENTORY);
+            NodeFactsCodec.writeInventory(out, inventory.inventory());
         } else if (response instanceof RpcResponse.Clock clock) {
             out.writeByte(CLOCK);
             out.writeFixed(clock.wallClockMillis());
@@ -232,6 +246,7 @@ public final class RpcCodec {
                 new RpcResponse.NewestMap(in.readOptional(each -> ClusterMapCodec.decode(each.readByteArray())));
             case LINEAGE -> new RpcResponse.Lineage(in.readOptional(HeartbeatCodec::readLineage));
             case FACTS -> new RpcResponse.Facts(NodeFactsCodec.read(in));
+            case INVENTORY -> new RpcResponse.Inventory(NodeFactsCodec.readInventory(in));
             case CLOCK -> new RpcResponse.Clock(in.readFixedLong());
             case OK -> new RpcResponse.Ok();
             case KEY_PAGE ->

@@ -37,6 +37,7 @@ public sealed interface RpcRequest {
             Map.entry(Link.class, RpcResponse.LinkPage.class),
             Map.entry(RunCommand.class, RpcResponse.CommandResult.class),
             Map.entry(GetFacts.class, RpcResponse.Facts.class),
+            Map.entry(GetInventory.class, RpcResponse.Inventory.class),
             Map.entry(GetClock.class, RpcResponse.Clock.class),
             Map.entry(Ping.class, RpcResponse.Ok.class));
 
@@ -180,6 +181,8 @@ public sealed interface RpcRequest {
 
     /** Asks for the receiver's part of a diagnosis. The receiver needs up to a second to measure it. */
     record GetFacts() implements RpcRequest {}
+
+    record GetInventory() implements RpcRequest {}
 
     record GetClock() implements RpcRequest {}
 

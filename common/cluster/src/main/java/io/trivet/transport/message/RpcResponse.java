@@ -23,6 +23,8 @@ public sealed interface RpcResponse {
 
     record Facts(NodeFacts facts) implements RpcResponse {}
 
+    record Inventory(NodeInventory inventory) implements RpcResponse {}
+
     record Clock(long wallClockMillis) implements RpcResponse {}
 
     record Ok() implements RpcResponse {}

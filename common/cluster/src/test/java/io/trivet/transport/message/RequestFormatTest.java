@@ -58,6 +58,7 @@ final class RequestFormatTest {
 
     @Test
     void requests() throws IOException {
+        file.leaveToLaterVersion(new RpcRequest.GetInventory());
         addNodeRequests();
         addCommands();
         addReplicaRequests();
@@ -71,6 +72,7 @@ final class RequestFormatTest {
     @Test
     void requestsOfTheSecondClusterVersion() throws IOException {
         SampleFile second = new SampleFile(2, "requests");
+        second.add(FORMAT, "get-inventory", new RpcRequest.GetInventory());
         TransactionStep.Query query = new TransactionStep.Query(List.of(new Condition.Held(KEY, ID, 300)), 1_000);
         second.add(
                 FORMAT,

@@ -57,7 +57,15 @@ final class ResponseFormatTest {
         addPages();
         addReplicaResponses();
         addOutcomes();
+        RpcResponse inventory = new RpcResponse.Inventory(new NodeInventory(
+                300,
+                List.of(new NodeInventory.Reading("gauge", "subject", 7)),
+                List.of(new NodeInventory.Shared("REPLICAS", "4e074085", "3"))));
+        file.leaveToLaterVersion(inventory);
         file.verify(RpcResponse.class);
+        SampleFile second = new SampleFile(2, "responses");
+        second.add(FORMAT, "inventory", inventory);
+        second.verify();
     }
 
     private void addNodeResponses() {

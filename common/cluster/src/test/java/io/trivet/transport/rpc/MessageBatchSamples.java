@@ -29,6 +29,7 @@ import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
 import io.trivet.transport.message.NodeFacts;
+import io.trivet.transport.message.NodeInventory;
 import io.trivet.transport.message.ProtocolSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -52,6 +53,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.Execute(operationRequest()),
                 RpcRequest.GetMap::new,
                 RpcRequest.GetFacts::new,
+                RpcRequest.GetInventory::new,
                 RpcRequest.GetClock::new,
                 () -> new RpcRequest.GetLineage(uuid()),
                 () -> new RpcRequest.DeclareLost(uuid(), listOf(3, this::uuid)),
@@ -74,6 +76,10 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Executed(operationOutcome()),
                 () -> new RpcResponse.NewestMap(optional(this::map)),
                 () -> new RpcResponse.Lineage(optional(this::lineage)),
+                () -> new RpcResponse.Inventory(new NodeInventory(
+                        natural(),
+                        listOf(3, () -> new NodeInventory.Reading(text(), text(), natural())),
+                        listOf(3, () -> new NodeInventory.Shared(text(), text(), text())))),
                 () -> new RpcResponse.Facts(new NodeFacts(listOf(3, this::link), optional(this::postgres), text())),
                 () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
