@@ -55,6 +55,7 @@ final class ClusterStateJson {
         JsonObject json = new JsonObject()
                 .put("name", node.node().name())
                 .put("role", node.role().name().toLowerCase(Locale.ROOT))
+                .put("controller", node.runsController())
                 .put("health", node.health().name().toLowerCase(Locale.ROOT))
                 .put("url", node.node().url())
                 .put("version", node.node().release().name());

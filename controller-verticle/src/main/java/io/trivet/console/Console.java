@@ -15,8 +15,13 @@ import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Serves a controller's web console, and pushes the cluster's state to open pages. Runs on the main event loop. */
+/**
+ * Serves a controller's web console, and pushes the cluster's state to open pages. Every loop serves its routes, but
+ * all state belongs to the main event loop.
+ */
 public final class Console {
 
     private static final long TICK_MILLIS = 250;
@@ -25,21 +30,30 @@ public final class Console {
 
     private final ClusterInfo cluster;
     private final ClusterStateJson stateJson;
-    private final LiveUpdates updates = new LiveUpdates();
+    private final LiveUpdates updates;
+    private final GatewayServer server;
+    private final ConsoleSettings settings;
+    private final List<GatewayLoop> loops = new CopyOnWriteArrayList<>();
     private final EventLog eventLog;
     private final ProbeClientManager probes;
     private boolean stopped;
 
     public Console(Vertx vertx, GatewayServer server, ConsoleSettings settings, Scheduler scheduler) {
-        GatewayLoop loop = server.mainLoop();
+        this.server = server;
+        this.settings = settings;
+        this.updates = new LiveUpdates(server::runOnMainLoop);
         this.scheduler = scheduler;
-        this.cluster = loop.backend().cluster();
+        this.cluster = server.mainLoop().backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
         ClientWaits waits = new ClientWaits();
         this.eventLog = new EventLog(scheduler::wallClockMillis, waits);
         this.probes = new ProbeClientManager(
                 vertx, cluster, server::localUrl, server::clientOptions, updates, waits, scheduler);
-        loop.onOperation(this::recordTraffic);
+        server.mountConsole(loop -> mount(vertx, loop));
+    }
+
+    private void mount(Vertx vertx, GatewayLoop loop) {
+        loops.add(loop);
 
         KeyReplicasEndpoint keys =
                 new KeyReplicasEndpoint(cluster, loop.backend().storage());
@@ -49,7 +63,7 @@ public final class Console {
                 Route.Kind.STATUS,
                 request -> Future.succeededFuture(
                         ApiResponse.json(200, settings.toJson(request.caller().user())))));
-        routes.add(route("events", Route.Kind.STATUS, this::subscribe));
+        routes.add(route("events", Route.Kind.STATUS, this::subscribe).withParameters("probe"));
         routes.add(route("key", Route.Kind.DATA, keys).withParameters("key"));
         new ConsolePage(vertx, settings.faultServer()).mount(routes.router());
     }
@@ -60,7 +74,6 @@ public final class Console {
 
     public void start() {
         tick();
-        probes.start();
     }
 
     public void stop() {
@@ -75,14 +88,16 @@ public final class Console {
         // Schedule first, so that an exception does not stop the updates for good.
         scheduler.schedule(TICK_MILLIS, this::tick);
         eventLog.observe(cluster, scheduler.nowMillis());
-        updates.publishState("timeline", eventLog.toJson().encode());
         if (!updates.isEmpty()) {
             publishClusterState();
+            probes.start();
+            loops.forEach(loop -> loop.sampleOperations(LiveUpdates.MAX_SAMPLED_OPERATIONS, this::recordTraffic));
         }
         updates.publishTraffic();
     }
 
     private void publishClusterState() {
+        updates.publishState("timeline", eventLog.toJson().encode());
         updates.publishState("cluster", stateJson.cluster().encode());
         updates.publishState("nodes", stateJson.nodes().encode());
         updates.publishState("partitions", stateJson.partitions().encode());
@@ -93,15 +108,17 @@ public final class Console {
             throw new ProblemException(
                     ProblemType.OVERLOADED, "Too many console pages are open. Close one and try again.");
         }
-        publishClusterState();
-        return Future.succeededFuture(ApiResponse.stream("text/event-stream", updates.newStream(request.caller())));
+        server.runOnMainLoop(this::publishClusterState);
+        boolean wantsProbes = settings.isDemonstration() || request.query().has("probe");
+        return Future.succeededFuture(
+                ApiResponse.stream("text/event-stream", updates.newStream(request.caller(), wantsProbes)));
     }
 
     private void recordTraffic(GatewayRequest operation) {
-        cluster.map()
+        server.runOnMainLoop(() -> cluster.map()
                 .ifPresent(map -> updates.recordTraffic(
                         cluster.self().node().name(),
                         map.partitionOf(operation.key().array()),
-                        operation.isRead()));
+                        operation.isRead())));
     }
 }

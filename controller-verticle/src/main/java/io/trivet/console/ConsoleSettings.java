@@ -46,6 +46,10 @@ public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultS
                 configuration.get(FAULT_SERVER), configuration.get(FAULT_SERVER_KEY), configuration.get(COMMAND));
     }
 
+    boolean isDemonstration() {
+        return faultServer.isPresent() || command.isPresent();
+    }
+
     /** Only operators may cause faults. */
     JsonObject toJson(User user) {
         JsonObject json = new JsonObject();

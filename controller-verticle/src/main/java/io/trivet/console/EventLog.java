@@ -1,6 +1,7 @@
 package io.trivet.console;
 
 import io.trivet.console.EventDetector.Kind;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
@@ -28,6 +29,9 @@ final class EventLog {
     /** Longer than a probe client's request can take. */
     private static final long AWAIT_CLIENTS_MILLIS = 30_000;
 
+    /** Longer than any event or log line is held back. */
+    private static final long CALM_MILLIS = 70_000;
+
     private final LongSupplier wallClock;
     private final ClientWaits waits;
     private final List<ReportedFailover> awaitingClients = new ArrayList<>();
@@ -40,6 +44,8 @@ final class EventLog {
     private final EventLogger logger = new EventLogger();
     private Optional<ClusterSnapshot> last = Optional.empty();
     private boolean wasAvailable;
+    private List<Object> lastOutline = List.of();
+    private long calmSince;
 
     EventLog(LongSupplier wallClock, ClientWaits waits) {
         this.wallClock = wallClock;
@@ -52,9 +58,25 @@ final class EventLog {
      * @param now monotonic time in milliseconds
      */
     void observe(ClusterInfo cluster, long now) {
-        if (cluster.map().isPresent()) {
+        if (cluster.map().isPresent() && !isCalm(cluster, now)) {
             update(ClusterSnapshot.of(cluster, now));
         }
+    }
+
+    /** A snapshot visits every partition. A healthy cluster needs none while its map and its nodes stay the same. */
+    private boolean isCalm(ClusterInfo cluster, long now) {
+        List<Object> outline =
+                new ArrayList<>(List.of(cluster.map().map(ClusterMap::version), cluster.activeController()));
+        boolean healthy = wasAvailable;
+        for (NodeStatus node : cluster.nodes()) {
+            outline.add(List.of(node.node(), node.stats().leaderCount()));
+            healthy &= node.health() == NodeHealth.UP && node.stats().database().equals(NodeStatus.Stats.OK);
+        }
+        if (!healthy || !outline.equals(lastOutline)) {
+            lastOutline = outline;
+            calmSince = now;
+        }
+        return now - calmSince > CALM_MILLIS;
     }
 
     void update(ClusterSnapshot snapshot) {

@@ -2,26 +2,34 @@ package io.trivet.console;
 
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
  * Streams updates to all open console pages as server-sent events. All users get the same updates, so an update must
- * never contain a key or a value.
+ * never contain a key or a value. Any loop may open a stream; use all other methods on the main event loop.
  */
 final class LiveUpdates {
     private static final int MAX_SUBSCRIBERS = 64;
     private static final int MAX_UNSENT_WRITES = 16;
-    private static final int MAX_SAMPLED_OPERATIONS = 24;
+    static final int MAX_SAMPLED_OPERATIONS = 24;
 
-    private final Set<Subscriber> subscribers = new LinkedHashSet<>();
+    private final Set<Subscriber> subscribers = new CopyOnWriteArraySet<>();
     private final Map<String, String> states = new LinkedHashMap<>();
     private final JsonArray traffic = new JsonArray();
+    private final Executor mainLoop;
+
+    LiveUpdates(Executor mainLoop) {
+        this.mainLoop = mainLoop;
+    }
 
     boolean isEmpty() {
         return subscribers.isEmpty();
@@ -32,13 +40,13 @@ final class LiveUpdates {
     }
 
     /** The stream starts with the current state of every topic. */
-    ApiResponse.StreamedBody newStream(Caller caller) {
-        return new Subscriber(caller);
+    ApiResponse.StreamedBody newStream(Caller caller, boolean wantsProbes) {
+        return new Subscriber(caller, wantsProbes);
     }
 
-    /** The users of the open pages, starting with the oldest page. */
-    Stream<Caller> callers() {
-        return subscribers.stream().map(subscriber -> subscriber.caller);
+    /** The users of the pages that want probe clients, starting with the oldest page. */
+    Stream<Caller> probingCallers() {
+        return subscribers.stream().filter(subscriber -> subscriber.wantsProbes).map(subscriber -> subscriber.caller);
     }
 
     /** Sends a topic's state if it has changed. */
@@ -79,12 +87,15 @@ final class LiveUpdates {
      */
     private final class Subscriber implements ApiResponse.StreamedBody {
         private final Caller caller;
+        private final boolean wantsProbes;
+        private final Context responseLoop = Vertx.currentContext();
         private final Map<String, String> unsentStates = new LinkedHashMap<>();
         private HttpServerResponse response;
         private int unsentWrites;
 
-        Subscriber(Caller caller) {
+        Subscriber(Caller caller, boolean wantsProbes) {
             this.caller = caller;
+            this.wantsProbes = wantsProbes;
         }
 
         @Override
@@ -92,7 +103,7 @@ final class LiveUpdates {
             response = started;
             response.exceptionHandler(broken -> close());
             subscribers.add(this);
-            states.forEach(this::sendState);
+            mainLoop.execute(() -> states.forEach(this::sendState));
         }
 
         @Override
@@ -104,7 +115,6 @@ final class LiveUpdates {
         @Override
         public void revoke(String reason) {
             close();
-            unsentStates.clear();
             response.end();
         }
 
@@ -130,10 +140,17 @@ final class LiveUpdates {
         private void send(String topic, String json) {
             unsentStates.remove(topic);
             unsentWrites++;
-            response.write("event: " + topic + "\ndata: " + json + "\n\n").onSuccess(sent -> {
-                unsentWrites--;
-                unsentStates.keySet().stream().findFirst().ifPresent(next -> send(next, unsentStates.get(next)));
+            responseLoop.runOnContext(turn -> {
+                if (subscribers.contains(this)) {
+                    response.write("event: " + topic + "\ndata: " + json + "\n\n")
+                            .onSuccess(sent -> mainLoop.execute(this::onSent));
+                }
             });
+        }
+
+        private void onSent() {
+            unsentWrites--;
+            unsentStates.keySet().stream().findFirst().ifPresent(next -> send(next, unsentStates.get(next)));
         }
     }
 }

@@ -19,11 +19,13 @@ final class OneSecondTimer {
     private long due;
     private long maxDelayMillis;
     private boolean stopped;
+    private boolean ticking;
 
     OneSecondTimer(Scheduler scheduler, IntConsumer onMissedSeconds, Listener listener) {
         this.scheduler = scheduler;
         this.onMissedSeconds = onMissedSeconds;
         this.listener = listener;
+        this.due = scheduler.nowMillis() + SECOND_MILLIS;
     }
 
     @FunctionalInterface
@@ -34,9 +36,13 @@ final class OneSecondTimer {
         void secondEnded(boolean uninterrupted);
     }
 
+    /** The seconds in which the timer did not run count as missed. */
     void start() {
-        due = scheduler.nowMillis() + SECOND_MILLIS;
-        scheduleTick();
+        stopped = false;
+        if (!ticking) {
+            ticking = true;
+            scheduleTick();
+        }
     }
 
     void stop() {
@@ -50,6 +56,7 @@ final class OneSecondTimer {
 
     private void tick(long expected) {
         if (stopped) {
+            ticking = false;
             return;
         }
         maxDelayMillis = Math.max(maxDelayMillis, scheduler.nowMillis() - expected);

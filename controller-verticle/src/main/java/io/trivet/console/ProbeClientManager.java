@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Runs one probe client per node while an operator has the console open, and publishes their results every second. The
+ * Runs one probe client per node while an operator's page wants them, and publishes their results every second. The
  * clients send that operator's token, so nodes need no credentials of their own and a viewer never causes a write.
  */
 final class ProbeClientManager {
@@ -74,6 +74,7 @@ final class ProbeClientManager {
         this.ticker = new OneSecondTimer(scheduler, strip::skip, this::endSecond);
     }
 
+    /** Runs until no page is open. */
     void start() {
         ticker.start();
     }
@@ -85,7 +86,7 @@ final class ProbeClientManager {
 
     private void endSecond(boolean uninterrupted) {
         Optional<Caller> operator =
-                updates.callers().filter(ProbeClientManager::mayProbe).findFirst();
+                updates.probingCallers().filter(ProbeClientManager::mayProbe).findFirst();
         Optional<String> newToken = operator.flatMap(ProbeClientManager::tokenOf);
         if (operator.isEmpty() || !newToken.equals(token)) {
             stopClients();
@@ -95,6 +96,7 @@ final class ProbeClientManager {
         waits.endSecond(scheduler.nowMillis(), uninterrupted ? results() : List.of());
         if (updates.isEmpty()) {
             strip.skip(1);
+            stop();
             return;
         }
         updates.publishState("probing", String.valueOf(operator.isPresent()));

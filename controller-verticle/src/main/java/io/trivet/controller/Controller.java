@@ -39,6 +39,8 @@ final class Controller implements ControllerRole {
                 candidacy);
         this.sites = new SiteManager(vertx, scheduler, server, settings.sites(), mapManager::isLeading);
         this.console = new Console(vertx, server, settings.console(), scheduler);
+        // A worker joins only once its database works, and its console should show that wait.
+        console.start();
         server.health()
                 .addReadinessCheck(
                         "map-voters",
@@ -49,7 +51,6 @@ final class Controller implements ControllerRole {
     public void start() {
         mapManager.start(membership::exitAsMisfit);
         sites.start();
-        console.start();
     }
 
     @Override

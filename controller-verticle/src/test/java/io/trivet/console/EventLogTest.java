@@ -7,12 +7,17 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.core.planning.RebalanceProgress;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.topology.PartitionHealth;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
 import io.trivet.http.backend.NodeStatus.Stats;
+import io.trivet.membership.MembershipSamples;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +103,58 @@ final class EventLogTest {
         return eventLog.toJson().stream()
                 .map(event -> ((JsonObject) event).getString("text"))
                 .toList();
+    }
+
+    /** The worker w1 leads all partitions. */
+    private final class CountingCluster implements ClusterInfo {
+        private int leaderLookups;
+
+        @Override
+        public Optional<ClusterMap> map() {
+            return Optional.of(MembershipSamples.map(4));
+        }
+
+        @Override
+        public NodeStatus self() {
+            return nodes.get("w2");
+        }
+
+        @Override
+        public List<NodeStatus> nodes() {
+            return List.copyOf(nodes.values());
+        }
+
+        @Override
+        public PartitionHealth partitionHealth(ClusterMap map) {
+            return new PartitionHealth(map, WorkerSet.empty());
+        }
+
+        @Override
+        public RebalanceProgress progress(PartitionHealth partitions) {
+            return RebalanceProgress.DONE;
+        }
+
+        @Override
+        public Optional<String> activeController() {
+            return Optional.empty();
+        }
+
+        @Override
+        public OptionalInt leader(int partition) {
+            leaderLookups++;
+            return OptionalInt.of(1);
+        }
+    }
+
+    @Test
+    void takesNoSnapshotsOfACalmClusterUntilSomethingFails() {
+        CountingCluster cluster = new CountingCluster();
+        eventLog.observe(cluster, 0);
+        eventLog.observe(cluster, 100_000);
+        assertEquals(4, cluster.leaderLookups);
+        worker(1, NodeHealth.UP, 0, "refused");
+        eventLog.observe(cluster, 100_250);
+        assertEquals("The database of w1 does not answer. Its partitions fail over.", texts().get(1));
     }
 
     @Test

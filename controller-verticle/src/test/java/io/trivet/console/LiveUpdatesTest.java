@@ -45,7 +45,7 @@ final class LiveUpdatesTest {
 
     private static final String LONG = "x".repeat(20_000);
 
-    private final LiveUpdates updates = new LiveUpdates();
+    private final LiveUpdates updates = new LiveUpdates(task -> this.loop.runOnContext(turn -> task.run()));
     private final List<Page> pages = new ArrayList<>();
     private Context loop;
     private HttpServer server;
@@ -55,16 +55,19 @@ final class LiveUpdatesTest {
         loop = vertx.getOrCreateContext();
         server = vertx.createHttpServer(new HttpServerOptions().setSendBufferSize(SMALL))
                 .requestHandler(request -> subscribe(request.response()));
-        onLoop(() -> server.listen(0, "127.0.0.1"));
+        // The connections belong to another event loop, as on a worker with several lanes.
+        await(vertx.deployVerticle(context -> server.listen(0, "127.0.0.1")));
     }
 
     private void subscribe(HttpServerResponse response) {
         Identity anonymous = new Identity(User.ANONYMOUS, "none", Optional.empty());
-        ApiResponse.StreamedBody stream = updates.newStream(new Caller(
-                new Credentials.None(),
-                anonymous,
-                Privilege.MONITOR,
-                new Caller.Origin(() -> true, caller -> Future.succeededFuture())));
+        ApiResponse.StreamedBody stream = updates.newStream(
+                new Caller(
+                        new Credentials.None(),
+                        anonymous,
+                        Privilege.MONITOR,
+                        new Caller.Origin(() -> true, caller -> Future.succeededFuture())),
+                false);
         stream.start(response.setChunked(true).closeHandler(closed -> stream.close()), () -> {});
     }
 

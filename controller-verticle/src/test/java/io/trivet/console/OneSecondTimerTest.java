@@ -38,6 +38,17 @@ final class OneSecondTimerTest {
     }
 
     @Test
+    void resumesOnceAfterAStop() {
+        ticker.stop();
+        scheduler.advance(3_500);
+        assertEquals(List.of(), calls);
+        ticker.start();
+        ticker.start();
+        scheduler.advance(500);
+        assertEquals(List.of("2 missed", "not whole", "whole"), calls);
+    }
+
+    @Test
     void ignoresASmallDelay() {
         scheduler.advance(300);
         scheduler.stall(200);

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.routing.Gateway;
@@ -8,6 +9,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.transaction.TransactionDriver;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
@@ -24,21 +26,25 @@ import io.trivet.http.backend.WatchService;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.ApiRouter;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.Route;
 import io.trivet.membership.AddressLookup;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.SocketAddress;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,7 +63,8 @@ public final class GatewayLoop {
     private final WatchHub watchHub;
     private final Backend backend;
     private final HttpApi api;
-    private final List<Consumer<GatewayRequest>> operationListeners = new ArrayList<>();
+    private final AtomicInteger wantedSamples = new AtomicInteger();
+    private volatile Consumer<GatewayRequest> sampleListener = operation -> {};
 
     private Optional<HttpServer> server = Optional.empty();
 
@@ -142,22 +149,24 @@ public final class GatewayLoop {
 
     private Future<GatewayResult> submit(GatewayRequest operation) {
         Future<GatewayResult> submitted = gateway.submit(operation);
-        return operationListeners.isEmpty() || SitePlan.isInternal(operation.key())
+        return wantedSamples.get() <= 0 || SitePlan.isInternal(operation.key())
                 ? submitted
-                : submitted.onSuccess(result -> notifyListeners(operation));
+                : submitted.onSuccess(result -> offerSample(operation));
     }
 
     private Future<TransactionOutcome> run(TransactionRequest transaction) {
         Future<TransactionOutcome> started = TransactionDriver.run(gateway, transaction);
-        return operationListeners.isEmpty()
+        return wantedSamples.get() <= 0
                 ? started
                 : started.onSuccess(result -> transaction
                         .operations()
-                        .forEach(item -> notifyListeners(GatewayRequest.of(item.key(), item.action()))));
+                        .forEach(item -> offerSample(GatewayRequest.of(item.key(), item.action()))));
     }
 
-    private void notifyListeners(GatewayRequest operation) {
-        operationListeners.forEach(listener -> listener.accept(operation));
+    private void offerSample(GatewayRequest operation) {
+        if (wantedSamples.getAndDecrement() > 0) {
+            sampleListener.accept(operation);
+        }
     }
 
     /** {@code MAX_WATCHERS} applies to the node. Loops that check at the same moment may each admit one more. */
@@ -190,9 +199,22 @@ public final class GatewayLoop {
                 .orElseGet(Future::succeededFuture);
     }
 
-    /** Calls the listener whenever a client operation on this loop has a result, also within a transaction. */
-    public void onOperation(Consumer<GatewayRequest> listener) {
-        operationListeners.add(listener);
+    /** Calls the listener on this loop for the next client operations that have a result. Any thread may call this. */
+    public void sampleOperations(int count, Consumer<GatewayRequest> listener) {
+        sampleListener = listener;
+        wantedSamples.set(count);
+    }
+
+    /** Lets a node without a console tell its users where to find one. */
+    void pointToConsole() {
+        routes().add(Route.of(HttpMethod.GET, "/", Route.Kind.STATUS, Privilege.ROUTING, request -> {
+            String where = node.cluster.nodes().stream()
+                    .filter(other -> other.runsController() && other.health() == NodeHealth.UP)
+                    .map(other -> "Open " + other.node().url() + "/ instead.")
+                    .findFirst()
+                    .orElse("Start a controller, and open its URL.");
+            throw new ProblemException(ProblemType.NO_SUCH_PATH, "This worker has no console. " + where);
+        }));
     }
 
     /** Add further routes before the server listens. */

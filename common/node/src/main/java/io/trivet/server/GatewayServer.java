@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -73,6 +74,7 @@ public final class GatewayServer {
     private final int freePortId = FREE_PORT_IDS.incrementAndGet();
 
     private volatile Optional<Https> https = Optional.empty();
+    private volatile Consumer<GatewayLoop> console = GatewayLoop::pointToConsole;
     private volatile boolean leaving;
     private int actualPort;
 
@@ -197,7 +199,11 @@ public final class GatewayServer {
         return Future.fromCompletionStage(result.future().toCompletionStage(), vertx.getOrCreateContext());
     }
 
-    /** The loop to which the console adds its routes. */
+    /** The action runs on each loop that serves clients, just before that loop listens. */
+    public void mountConsole(Consumer<GatewayLoop> action) {
+        console = action;
+    }
+
     public GatewayLoop mainLoop() {
         return mainLoop;
     }
@@ -230,6 +236,7 @@ public final class GatewayServer {
     }
 
     private Future<HttpServer> listen(GatewayLoop loop) {
+        console.accept(loop);
         String host = settings.http().host();
         int port = settings.http().port();
         SocketAddress address = port == 0

@@ -153,6 +153,7 @@ final class ConsoleIT {
         assertThat(page.locator("#value")).hasValue("2");
         screen.screenshot("keys");
         page.click("[data-key-act=Delete]");
+        screen.answer(true);
         assertThat(page.locator("#key-detail .message")).hasText("Deleted.");
     }
 
@@ -176,6 +177,7 @@ final class ConsoleIT {
         cluster.run("unpause", leader);
         assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         page.click("[data-key-act=Delete]");
+        screen.answer(true);
         assertThat(latestChange()).containsText("deleted");
     }
 
@@ -254,6 +256,7 @@ final class ConsoleIT {
         screen.awaitHeadline("The cluster is healthy.");
         screen.recordMoves();
         screen.press("drain w5");
+        screen.answer(true);
         screen.awaitRecordedMove("w5 →");
         screen.awaitState("w5", "drained");
         assertThat(page.locator("[data-node=w5]")).containsText("no replicas");

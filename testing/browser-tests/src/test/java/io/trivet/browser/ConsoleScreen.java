@@ -36,6 +36,11 @@ record ConsoleScreen(Page page) {
         page.click("[data-act=\"" + action + "\"]");
     }
 
+    void answer(boolean agrees) {
+        page.click(agrees ? "#confirm [value=yes]" : "#confirm [value=no]");
+        assertThat(page.locator("#confirm")).hasCount(0);
+    }
+
     void openKey(String key) {
         page.fill("#new-key", key);
         page.press("#new-key", "Enter");

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.RequestOptions;
 import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.User;
@@ -135,10 +136,19 @@ final class ConsoleTokenIT {
         assertThat(page.locator("#nodes button:visible")).hasCount(0);
         new ConsoleScreen(page).screenshot("viewer");
 
-        writeUsers(List.of(OPERATOR));
+        writeUsers(List.of(OPERATOR, CLIENT));
         assertThat(page.locator("#token-refused")).containsText("revoked");
         enter(page, TOKEN);
         assertThat(page.locator("[data-act='pause w1']")).isVisible();
+        chromium.close(page);
+    }
+
+    @Test
+    void aWorkerPointsToTheConsole() {
+        Page page = open();
+        RequestOptions options = RequestOptions.create().setHeader("Authorization", "Bearer client");
+        page.waitForCondition(
+                () -> page.request().get(cluster.workerUrl(), options).text().contains("Open " + cluster.url()));
         chromium.close(page);
     }
 

@@ -31,23 +31,36 @@ final class MinimalCluster implements AutoCloseable {
      */
     MinimalCluster(JsonObject settings) throws IOException {
         directory = Files.createTempDirectory("trivet-smallest");
-        run(
-                "controller",
-                cluster.controller().put("CONSOLE_COMMAND", "docker compose").mergeIn(settings));
-        run("worker", cluster.worker(postgres.access()).mergeIn(settings));
+        run(cluster.controller().put("CONSOLE_COMMAND", "docker compose").mergeIn(settings), "controller");
+        run(cluster.worker(postgres.access()).mergeIn(settings), "worker");
+    }
+
+    /** Starts one node with both roles and three event loops, and without the settings of a demonstration. */
+    MinimalCluster() throws IOException {
+        directory = Files.createTempDirectory("trivet-smallest");
+        run(cluster.worker(postgres.access())
+                .mergeIn(cluster.controller())
+                .put("NAME", "w1")
+                .put("STORAGE_THREADS", 2)
+                .put("POSTGRES_DISK", directory.toString()));
     }
 
     String url() {
         return "http://127.0.0.1:" + cluster.httpPort(0);
     }
 
-    private void run(String role, JsonObject settings) throws IOException {
+    String workerUrl() {
+        return "http://127.0.0.1:" + cluster.httpPort(1);
+    }
+
+    private void run(JsonObject settings, String... role) throws IOException {
         Path file = Files.writeString(directory.resolve(settings.getString("NAME") + ".json"), settings.encode());
         ProcessBuilder builder = new ProcessBuilder(
-                        TestRun.INSTALLATION.resolve("bin/trivet").toString(), "server", role, "--config=" + file)
+                        TestRun.INSTALLATION.resolve("bin/trivet").toString(), "server", "--config=" + file)
                 .redirectErrorStream(true)
                 .redirectOutput(
                         file.resolveSibling(settings.getString("NAME") + ".log").toFile());
+        builder.command().addAll(2, List.of(role));
         builder.environment().put("JAVA_OPTS", "-Xmx192m");
         builder.environment().keySet().removeIf(name -> name.startsWith("TRIVET_"));
         processes.add(builder.start());

@@ -6,6 +6,12 @@ import { toast } from "./toast.js";
 
 const POLL_MILLIS = 2000;
 
+/** Only a cluster with a fault server or a command shows faults, the tour, and test clients that start unasked. */
+export function isDemonstration(store) {
+  const about = store.get("about");
+  return about?.fault_server !== undefined || about?.command !== undefined;
+}
+
 export function createFaultServer(store) {
   let about = {};
 

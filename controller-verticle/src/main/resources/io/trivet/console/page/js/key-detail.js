@@ -1,11 +1,13 @@
 // The panel for one key: its value, the edit buttons, its replicas and its changes.
 
+import { confirmAction } from "./confirm.js";
 import { h, setText, show } from "./dom.js";
 import { watchKey } from "./key-changes.js";
 import { replicas } from "./key-replicas.js";
 import { keySource } from "./key-source.js";
 import { keep, load, NO_VALUE, remove, save } from "./key-value.js";
 import { keyVersions } from "./key-versions.js";
+import { formatJson } from "./format-json.js";
 import { formatTime } from "./format-time.js";
 import { may } from "./user.js";
 
@@ -30,7 +32,9 @@ function openKey(store, key, root, onChange) {
   let loaded;
   let latestRequest = 0;
   const path = `/v1/kv/${encodeURIComponent(key)}`;
-  const value = h("textarea", { id: "value", rows: "4", spellcheck: "false", readonly: isReadOnly });
+  const value = h("textarea", { id: "value", rows: "4", spellcheck: "false", readonly: isReadOnly, oninput: showFormatted });
+  const formattedText = h("pre", { class: "mono", tabindex: "0" });
+  const formatted = h("details", { class: "formatted", open: true, hidden: true }, h("summary", { class: "small soft" }, "Formatted JSON"), formattedText);
   const source = keySource(store);
   const statusLine = h("p", { class: "message", role: "status" });
   const versionRoot = h("div", { class: "conflict", hidden: true });
@@ -43,7 +47,7 @@ function openKey(store, key, root, onChange) {
     "Saves only if the key has not changed since you read it");
   const otherButtons = [
     actionButton("Create", () => write(NO_VALUE, { "If-None-Match": "*" }), "Saves only if the key does not exist"),
-    actionButton("Delete", () => change("Deleting …", () => remove(path), () => "Deleted."))];
+    actionButton("Delete", deleteKey)];
   show(root,
     h("h2", { class: "mono key-name" }, key),
     versionRoot,
@@ -52,6 +56,7 @@ function openKey(store, key, root, onChange) {
     h("label", { for: "value", class: "small soft" }, "Value"), value,
     h("div", { class: "actions", hidden: isReadOnly }, saveButton, saveIfUnchangedButton, otherButtons),
     statusLine,
+    formatted,
     h("h3", {}, "Replicas"), replicaRoot,
     h("h3", {}, "Live changes"), changeRoot);
   const replicaView = replicas(key, replicaRoot, store);
@@ -90,9 +95,22 @@ function openKey(store, key, root, onChange) {
       const isHiddenByEdit = value.value !== before;
       setLoaded({ ...found, isHiddenByEdit });
       value.value = isHiddenByEdit ? value.value : found.text;
+      showFormatted();
       return describe(isReadOnly ? { ...loaded, readOnlyReason: undefined } : loaded);
     });
     replicaView.refresh();
+  }
+
+  function showFormatted() {
+    const text = formatJson(value.value);
+    formatted.hidden = text === undefined;
+    setText(formattedText, text ?? "");
+  }
+
+  async function deleteKey() {
+    if (await confirmAction("Delete", `the key ${key}`, "You cannot undo this.")) {
+      await change("Deleting …", () => remove(path), () => "Deleted.");
+    }
   }
 
   function write(base, condition) {

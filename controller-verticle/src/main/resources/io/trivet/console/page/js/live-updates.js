@@ -24,7 +24,7 @@ export function subscribeToUpdates(store) {
   /** Reads the stream until it ends, and returns the resulting connection state. */
   async function listen(signal) {
     lastDataAt = Date.now();
-    const response = await call("/console/events", { signal });
+    const response = await call(store.get("wants-probes") ? "/console/events?probe" : "/console/events", { signal });
     if (response.ok) {
       await readEvents(response, (event) => store.set(event.name, JSON.parse(event.data)), onData);
       return "lost";
@@ -34,9 +34,11 @@ export function subscribeToUpdates(store) {
   }
 
   const stream = whileVisible(async (signal) => {
+    const wantedProbes = store.get("wants-probes");
     const end = await listen(signal).catch(() => "lost");
-    setConnection(document.hidden ? "away" : end);
+    setConnection(document.hidden || wantedProbes !== store.get("wants-probes") ? "away" : end);
   });
+  store.on(["wants-probes"], stream.reconnect);
 
   // A frozen controller keeps its connection open but sends nothing. The stream continues when the controller resumes.
   setInterval(() => {

@@ -1,5 +1,6 @@
 // The entry point: connects the panels to the store and to their elements.
 
+import { doctor } from "./doctor.js";
 import { subscribeToUpdates } from "./live-updates.js";
 import { headline, connectionIndicator } from "./headline.js";
 import { keyDetail } from "./key-detail.js";
@@ -14,7 +15,7 @@ import { createStore } from "./store.js";
 import { timeline } from "./timeline.js";
 import { strip } from "./strip.js";
 import { createStripData } from "./strip-data.js";
-import { createFaultServer } from "./fault-server.js";
+import { createFaultServer, isDemonstration } from "./fault-server.js";
 import { theme } from "./theme.js";
 import { tour } from "./tour.js";
 import { currentUser } from "./user.js";
@@ -41,13 +42,18 @@ rates(store, byId("rates"), () => !byId("view-status").hidden);
 
 const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
 const list = keyList(store, byId("key-list"), (key) => detail.open(key));
-const lockList = locks(byId("lock-list"), () => !byId("view-locks").hidden);
-const onViewShown = { keys: () => list.refresh(), locks: () => lockList.refresh() };
+const lockList = locks(store, byId("lock-list"), () => !byId("view-locks").hidden);
+const checks = doctor(store, byId("doctor"), byId("findings"), byId("doctor-link"));
+const onViewShown = { cluster: checks.refresh, status: checks.refresh, keys: () => list.refresh(), locks: () => lockList.refresh() };
 views((view) => {
   // Every view shows the links, so that the user can cut a link while editing a key.
   byId(`view-${view}`).querySelector(".lead").after(byId("sites"));
   onViewShown[view]?.();
 });
 
+store.on(["about"], () => {
+  document.body.classList.toggle("demonstration", isDemonstration(store));
+  byId("nodes-title").textContent = isDemonstration(store) ? "Nodes: try a fault" : "Nodes";
+});
 subscribeToUpdates(store);
 faultServer.start();

@@ -41,7 +41,7 @@ export function nodePanel(store, faultServer, root) {
 
   function footerOf(about, adding) {
     if (isViewer(store)) {
-      return h("p", { class: "nodes-footer soft small" }, "Only operators can pause, kill or drain nodes.");
+      return h("p", { class: "nodes-footer soft small" }, "Only operators can drain nodes.");
     }
     if (faultServer.mode() === "fault-server") {
       return h("div", { class: "nodes-footer" },
@@ -54,9 +54,8 @@ export function nodePanel(store, faultServer, root) {
         h("p", { class: "soft small", role: "status" }, "The console cannot pause or kill nodes here. Each button shows the command to run:"),
         command(store.get("suggested-command") ?? `${about.command} pause w2`));
     }
-    return h("p", { class: "nodes-footer soft small" }, about?.fault_server !== undefined
-      ? "The fault server does not answer. You can reach it only from the machine that runs the cluster."
-      : "The console cannot pause or kill nodes here. Set CONSOLE_COMMAND to see the commands that do.");
+    return about?.fault_server !== undefined && h("p", { class: "nodes-footer soft small" },
+      "The fault server does not answer. You can reach it only from the machine that runs the cluster.");
   }
 
   store.on(["nodes", "partitions", "processes", "busy", "about", "fault-server-up", "suggested-command", "cluster", "connection", "user"], draw);

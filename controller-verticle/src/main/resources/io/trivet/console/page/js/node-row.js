@@ -3,6 +3,7 @@
 
 import { json } from "./api.js";
 import { colours, nodeState, replicaCount, databaseOf, processState } from "./cluster.js";
+import { confirmAction } from "./confirm.js";
 import { h, setText, show } from "./dom.js";
 import { toast } from "./toast.js";
 import { isViewer } from "./user.js";
@@ -46,7 +47,8 @@ export function nodeRow(store, faultServer, name) {
       const left = replicaCount(store, node.number);
       return left > 0 ? `${left} replicas left` : "no replicas";
     }
-    return node.health === "up" ? `leads ${node.leader_count}` : "";
+    const duty = store.get("cluster")?.active_controller === name ? " · active controller" : "";
+    return node.health === "up" ? `leads ${node.leader_count}${duty}` : "";
   }
 
   /** Each button is described as [action, target, text, label while the action runs]. */
@@ -110,6 +112,9 @@ export function nodeRow(store, faultServer, name) {
   }
 
   async function sendAdminCommand(command) {
+    if (command === "drain" && !await confirmAction("Drain", name, "The cluster moves all replicas of this worker to other workers. Keys stay available meanwhile.")) {
+      return;
+    }
     try {
       await json(`/v1/workers/${encodeURIComponent(name)}/${command}`, { method: "POST" });
     } catch (failure) {

@@ -11,7 +11,7 @@ export function status(store, subtitle, workerRoot, controllerRoot) {
     }
     const colour = colours(store);
     const all = partitions(store);
-    table(workerRoot, ["Worker", "State", "Leads", "Replicas", "Keys (estimate)", "Commit latency", "Follower lag", "Address"],
+    table(workerRoot, ["Worker", "State", "Leads", "Replicas", "Keys (estimate)", "Commit latency", "Follower lag", "Free disk", "Release", "Address"],
       workers(store).map((worker) => [
         h("span", { class: "name" }, h("i", { class: `dot c${colour.get(worker.number)}` }), worker.name),
         pill(worker),
@@ -20,11 +20,13 @@ export function status(store, subtitle, workerRoot, controllerRoot) {
         worker.keys,
         worker.database === "ok" ? `${(worker.commit_micros / 1000).toFixed(1)} ms` : worker.database,
         worker.keys_to_repair === 0 ? "none" : `${worker.keys_to_repair} keys`,
+        freeSpace(store.get("diagnosis")?.disks?.[worker.name]),
+        worker.version,
         h("code", {}, worker.url)]));
-    table(controllerRoot, ["Controller", "State", "Role", "Address"],
-      nodes(store).filter((node) => node.role === "controller").map((node) => [
+    table(controllerRoot, ["Controller", "State", "Role", "Release", "Address"],
+      nodes(store).filter((node) => node.controller).map((node) => [
         h("span", { class: "name" }, node.name), pill(node),
-        cluster?.active_controller === node.name ? "active" : "standby", h("code", {}, node.url)]));
+        cluster?.active_controller === node.name ? "active" : "standby", node.version, h("code", {}, node.url)]));
   }
 
   function pill(node) {
@@ -32,7 +34,11 @@ export function status(store, subtitle, workerRoot, controllerRoot) {
     return h("span", { class: `pill ${kind}` }, label);
   }
 
-  store.on(["nodes", "partitions", "cluster", "processes"], draw);
+  store.on(["nodes", "partitions", "cluster", "processes", "diagnosis"], draw);
+}
+
+function freeSpace(disk) {
+  return disk ? `${(disk.free_bytes / 2 ** 30).toFixed(1)} GiB (${Math.floor(100 * disk.free_bytes / disk.size_bytes)} %)` : "unknown";
 }
 
 export function table(root, headings, rows) {

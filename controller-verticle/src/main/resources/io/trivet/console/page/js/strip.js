@@ -1,12 +1,14 @@
 // Draws the availability strip: one row for each probe client, one cell for each second.
 
 import { h, setText, show } from "./dom.js";
+import { isDemonstration } from "./fault-server.js";
+import { isViewer } from "./user.js";
 
 const CELL_LABELS = { g: "served", a: "served, with an error", r: "not served", w: "stale read", n: "no data" };
 const MARKS = { pause: ["pause", false], kill: ["kill", false], unpause: ["resume", true], start: ["start", true], add: ["add a worker", true] };
 // The approximate width of one character in a mark's label.
 const CHAR_WIDTH_PX = 6.6;
-const NOT_PROBING = "Clients run only while an operator has this page open, with a token for the keys trivet-console/.";
+const NOT_PROBING = "Test clients write and read keys under trivet-console/. They run only while an operator wants them, and need a token for these keys.";
 const narrow = matchMedia("(max-width: 700px)");
 
 export function strip(store, data, root) {
@@ -14,7 +16,8 @@ export function strip(store, data, root) {
   const marks = h("div", { class: "marks" });
   const grid = h("div", { class: "strip-grid" });
   const rows = new Map();
-  show(root, sum, grid);
+  const toggle = h("button", { type: "button", hidden: true, onclick: () => store.set("wants-probes", !store.get("wants-probes")) });
+  show(root, sum, grid, toggle);
 
   function seconds() {
     return narrow.matches ? 30 : 60;
@@ -25,6 +28,7 @@ export function strip(store, data, root) {
     if (clients.join() !== [...rows.keys()].join() || rows.seconds !== seconds()) {
       build(clients);
     }
+    grid.hidden = clients.length === 0;
     clients.forEach(paint);
     drawMarks();
     drawSum();
@@ -105,6 +109,10 @@ export function strip(store, data, root) {
 
   store.on(["strip"], () => { data.history(store.get("strip")); draw(); });
   store.on(["second"], () => { data.second(store.get("second")); draw(); });
+  store.on(["about", "user", "wants-probes"], () => {
+    toggle.hidden = store.get("about") === undefined || isDemonstration(store) || isViewer(store);
+    setText(toggle, store.get("wants-probes") ? "Stop the test clients" : "Start test clients");
+  });
   store.on(["faults"], drawMarks);
   narrow.addEventListener("change", draw);
 }

@@ -2,6 +2,7 @@
 
 import { command } from "./command.js";
 import { h, show } from "./dom.js";
+import { isDemonstration } from "./fault-server.js";
 import { isReady, steps } from "./tour-steps.js";
 
 export function tour(store, data, faultServer, root, opener) {
@@ -68,14 +69,11 @@ export function tour(store, data, faultServer, root, opener) {
     }
   }
 
-  /** The tour needs a fault server, or a command that the user can run. */
-  function canInjectFaults() {
-    const about = store.get("about");
-    return about?.fault_server !== undefined || about?.command !== undefined;
-  }
-
   opener.addEventListener("click", open);
   // The nodes and the console's settings arrive shortly after the page loads.
-  store.on(["nodes", "about"], () => { opener.disabled = !isReady(store) || !canInjectFaults(); });
+  store.on(["nodes", "about"], () => {
+    opener.hidden = !isDemonstration(store) || !root.hidden;
+    opener.disabled = !isReady(store);
+  });
   store.on(["partitions", "nodes", "processes", "second"], refresh);
 }
