@@ -106,13 +106,16 @@ record NodeChecks(Examination found) {
     private Optional<Finding> database(NodeStatus worker) {
         String name = worker.node().name();
         String error = found.facts().get(name).postgresError();
+        String fix = error.isEmpty() && worker.node().number().isEmpty()
+                ? "Keep its database. Its PostgreSQL answers, but the worker needs the other workers to start."
+                : "Check that its PostgreSQL runs and has a working disk with free space, and read the log of " + name
+                        + ". The worker recovers by itself.";
         return found.databaseFailure(worker)
                 .map(reason -> new Finding(
                         PROBLEM,
                         name + " cannot use its database: " + sentence(reason),
                         "Its replicas are missing until the database works again.",
-                        "Check that its PostgreSQL runs and has a working disk with free space, and read the log of "
-                                + name + ". The worker recovers by itself."))
+                        fix))
                 .or(() -> Optional.of(new Finding(
                                 WARNING,
                                 name + " could not examine its PostgreSQL server: " + sentence(error),

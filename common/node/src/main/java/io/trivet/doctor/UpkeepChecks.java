@@ -123,12 +123,11 @@ record UpkeepChecks(Examination found) {
         byName.forEach((name, byNode) -> {
             List<String> variants = variants(byNode);
             if (variants.size() > 1) {
-                findings.add(
-                        new Finding(
-                                WARNING,
-                                name + " differs: " + String.join("; ", variants) + ".",
-                                "The nodes follow different rules, or admit different users or certificates.",
-                                "Make it the same on all nodes. A changed setting needs a restart, but a changed file does not."));
+                findings.add(new Finding(
+                        WARNING,
+                        name + " differs: " + String.join("; ", variants) + ".",
+                        "The nodes follow different rules, or admit different users or certificates.",
+                        "Make it the same on all nodes. A setting needs a restart, but a file does not."));
             }
         });
         return result("configuration", "The shared settings and files are the same.", findings);

@@ -130,7 +130,8 @@ public final class GatewayServer {
     }
 
     private Doctor createDoctor() {
-        InventorySource inventory = new InventorySource(metrics, settings.shared(), security::usersFileHash);
+        InventorySource inventory =
+                new InventorySource(metrics, settings.logs().sharedSettings(), security::usersFileHash);
         membership.connection().withCertificates(inventory::includeAuthorities);
         return new Doctor(
                 endpoint,

@@ -32,8 +32,7 @@ public record ServerSettings(
         HttpApiSettings api,
 
         WatchSettings watch,
-        FailureDetectionSettings detection,
-        List<NodeInventory.Shared> shared) {
+        FailureDetectionSettings detection) {
     private static final Setting<String> NAME = Setting.required(
             "NAME", SettingType.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
     private static final Setting<String> ZONE = Setting.of(
@@ -68,11 +67,13 @@ public record ServerSettings(
      * The format and level of the node's own log, and its audit log if that is on.
      *
      * @param shownSettings all settings that the user has set, with secrets masked
+     * @param sharedSettings the settings that a diagnosis compares between nodes
      */
     public record Logs(
             Logging.Format format,
             Logging.Threshold level,
             Map<String, String> shownSettings,
+            List<NodeInventory.Shared> sharedSettings,
             Optional<AuditSettings> audit) {}
 
     /** The common setting groups, followed by the groups of a worker or a controller. */
@@ -109,12 +110,12 @@ public record ServerSettings(
                         configuration.get(LOG_FORMAT),
                         configuration.get(LOG_LEVEL),
                         configuration.explicitValues(),
+                        InventorySource.sharedSettings(configuration),
                         AuditSettings.read(configuration)),
                 http,
                 cluster,
                 HttpApiSettings.read(configuration, http, cluster.tls().certificateName()),
                 WatchSettings.read(configuration),
-                FailureDetectionSettings.read(configuration),
-                InventorySource.sharedSettings(configuration));
+                FailureDetectionSettings.read(configuration));
     }
 }
