@@ -26,8 +26,9 @@ public final class InventorySource {
     static final String DISK_FREE = "disk.free.bytes";
     static final String DISK_SIZE = "disk.size.bytes";
     static final String CRASHES = "postgres.recent.crashes";
+    /** TOKEN is left out, because each container makes up its own. */
     private static final Set<String> SHARED_SETTINGS =
-            Set.of("EVICT_AFTER", "REPLACE_AFTER", "REPLICAS", "LEADER_ZONES", "TOKEN", "OIDC_ISSUER", "OIDC_AUDIENCE");
+            Set.of("EVICT_AFTER", "REPLACE_AFTER", "REPLICAS", "LEADER_ZONES", "OIDC_ISSUER", "OIDC_AUDIENCE");
 
     private final Metrics metrics;
     private final List<Shared> settings;

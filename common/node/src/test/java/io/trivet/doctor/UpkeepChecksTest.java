@@ -137,15 +137,13 @@ final class UpkeepChecksTest {
 
     @Test
     void comparesValuesWithoutRevealingSecrets() {
-        w1.settings.put("REPLACE_AFTER", "300s").put("TOKEN", "secret");
-        w2.settings.put("TOKEN", "secret");
+        w1.settings.put("REPLACE_AFTER", "300s");
         assertReports("configuration", "OK The shared settings and files are the same.");
-        w2.settings.put("EVICT_AFTER", "9s").put("TOKEN", "other secret");
+        w2.settings.put("EVICT_AFTER", "9s");
         w2.usersFile = "secret";
         assertReports(
                 "configuration",
                 "WARNING EVICT_AFTER differs: 5s on w1; 9s on w2.",
-                "WARNING TOKEN differs: one version on w1; one version on w2.",
                 "WARNING The content of USERS_FILE differs: one version on w1; one version on w2.");
         assertFalse(w2.inventory().toString().contains("secret"));
     }
