@@ -4,6 +4,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.file.FileSystem;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -72,7 +74,7 @@ final class DevelopmentMode {
     }
 
     void deleteTemporaryData(FileSystem files) {
-        if (files.existsBlocking(temporary)) {
+        if (Files.exists(Path.of(temporary))) {
             files.deleteRecursiveBlocking(temporary);
         }
     }

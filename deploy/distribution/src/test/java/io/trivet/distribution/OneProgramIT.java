@@ -139,6 +139,7 @@ class OneProgramIT {
     private void assertExits(int code, String message, Process process) {
         await(() -> !process.isAlive());
         assertEquals(code, process.exitValue(), log(process));
+        assertFalse(log(process).contains("Exception in thread"), log(process));
         assertTrue(log(process).contains(message), log(process));
     }
 
