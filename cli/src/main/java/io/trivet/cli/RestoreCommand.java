@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.trivet.auth.UsersJson;
 import io.trivet.backup.BackupException;
 import io.trivet.backup.BackupSource;
 import io.trivet.backup.RestoreCounts;
@@ -88,6 +89,10 @@ final class RestoreCommand extends ClientCommand {
                 .users()
                 .orElseThrow(
                         () -> CliFailure.usage(backup.path() + " was saved without --users. Nothing was changed."));
+        UsersJson.parseCluster(saved.encode())
+                .entries()
+                .forEach(entry -> streams.tellPerson(
+                        "The backup has the " + entry.user().role().text() + " " + entry.name() + "."));
         JsonObject current = client.admin().users().await();
         long version = current.getLong("version");
         if (version > 0 && existing != Existing.OVERWRITE && !saved.equals(current.getJsonObject("cluster"))) {

@@ -14,6 +14,7 @@ import io.trivet.auth.UsersJson;
 import io.trivet.certs.AtomicFiles;
 import io.trivet.client.TrivetClient;
 import io.trivet.core.data.Bytes;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -131,10 +132,21 @@ final class UsersCommand {
 
     private int change(ClusterOptions cluster, Consumer<UsersEditor> command) {
         return run(cluster, editor -> {
+            // The cluster may override this file, so a removal there could look done while the user keeps access.
+            if (editor instanceof UsersFileEditor
+                    && file.isEmpty()
+                    && Files.exists(DEFAULT_FILE)
+                    && editor.read().stream().anyMatch(UserEntry::emergency)) {
+                throw new IllegalArgumentException(
+                        "the cluster of " + DEFAULT_FILE + " can store users itself; add --cluster or --file");
+            }
             command.accept(editor);
             if (editor instanceof UsersFileEditor) {
                 note("Only " + file.orElse(DEFAULT_FILE) + " has changed. Give it to every node."
                         + " The users of a running cluster take precedence; change those with --cluster.");
+            } else {
+                note("The change is stored in the cluster at "
+                        + cluster.toClientOptions(environment).getAddresses().get(0) + ".");
             }
         });
     }

@@ -156,7 +156,7 @@ public final class RefillCommand implements Callable<Integer> {
             throw new IllegalStateException(RefillQuorumCheck.ONE_REPLICA);
         }
         // The node must not stay stopped while the question is open.
-        confirm("This stops " + unit + ", and gives its worker an empty database.");
+        confirm("This stops " + unit + ", and " + describeEffect());
         print("Stopping " + unit + ".");
         new SystemdUnit(unit).stop(loop.owner());
         return running;
@@ -178,7 +178,7 @@ public final class RefillCommand implements Callable<Integer> {
                     + " right, start the worker, and the other workers will fill it");
         }
         try (OwnPostgres postgres = OwnPostgres.lock(dataDir)) {
-            checkAndConfirm("gives the worker an empty database in " + dataDir);
+            checkAndConfirm();
             print("Kept the old database in " + postgres.setAside() + ". Delete it after the refill.");
         }
     }
@@ -186,21 +186,24 @@ public final class RefillCommand implements Callable<Integer> {
     private void erase() {
         DatabaseEraser database = onLoop(() -> DatabaseEraser.open(store));
         saved = Optional.of(database.saved());
-        PgConnectOptions server = store.server().get();
-        checkAndConfirm("deletes all keys in the schema '%s' of %s:%d/%s"
-                .formatted(
-                        settings.store().database().schema(),
-                        server.getHost(),
-                        server.getPort(),
-                        server.getDatabase()));
+        checkAndConfirm();
         onLoop(() -> database.erase().recover(cause -> Future.failedFuture(new EraseFailedException(cause))));
         print("Emptied the database.");
     }
 
-    private void checkAndConfirm(String effect) {
+    private String describeEffect() {
+        PgConnectOptions server = store.server().get();
+        String schema = settings.store().database().schema();
+        return settings.postgres().dataDir().isPresent()
+                ? "moves the database " + server.getHost() + " aside."
+                : "deletes all keys in the schema '%s' of %s:%d/%s."
+                        .formatted(schema, server.getHost(), server.getPort(), server.getDatabase());
+    }
+
+    private void checkAndConfirm() {
         print("Checking that the other workers have all keys.");
         onLoop(() -> observeCluster().compose(joined -> awaitQuorum()));
-        confirm("They have a quorum for every partition. This " + effect + ".");
+        confirm("They have a quorum for every partition. This " + describeEffect());
         // A worker may have failed while the question was open.
         onLoop(this::awaitQuorum);
     }

@@ -31,7 +31,9 @@ public record BackupLocation(BackupFolder folder, String name) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final int MAX_LABEL_LENGTH = 32;
-    private static final int MAX_HEADER_BYTES = 64 << 10;
+
+    /** The header can hold 256 KiB of users. */
+    private static final int MAX_HEADER_BYTES = 512 << 10;
 
     /** @throws IllegalArgumentException if the text or a variable for S3 is wrong */
     public static BackupLocation parse(String text, Map<String, String> environment) {

@@ -163,7 +163,7 @@ final class LocalSecurity {
                     The nodes use TLS with each other. Clients need HTTPS and a token.
                       Authority:        %s (browsers do not know it, and warn)
                       Operator's token: %s
-                      Users:            %s (add more with 'trivet users --cluster')
+                      Users:            %s (add more with 'trivet users add --url URL')
                     """.formatted(authorities, tokenFile, usersFile);
         };
     }

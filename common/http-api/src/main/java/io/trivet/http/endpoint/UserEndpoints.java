@@ -3,7 +3,9 @@ package io.trivet.http.endpoint;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.ClusterUsers;
 import io.trivet.auth.KnownUsers;
+import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
+import io.trivet.auth.UserEntry;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.planning.AdminCommand;
@@ -76,6 +78,13 @@ public record UserEndpoints(Backend backend, Authenticator authenticator, AdminE
     private static ClusterUsers parse(Bytes json, KnownUsers known) {
         try {
             ClusterUsers users = UsersJson.parseCluster(json.text());
+            // The file would hide such an entry, until somebody removes the emergency operator.
+            for (User operator : known.emergencyOperators()) {
+                UserEntry hidden = ClusterUsers.byName(users.entries()).get(operator.name());
+                if (hidden != null && !known.cluster().entries().contains(hidden)) {
+                    throw new IllegalArgumentException(operator.name() + " is an emergency operator of the users file");
+                }
+            }
             // This rejects credentials that a user of the file already has.
             new UserDirectory(users.applyTo(known.file().entries()));
             return users;
