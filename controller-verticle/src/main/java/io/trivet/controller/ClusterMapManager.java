@@ -134,7 +134,9 @@ final class ClusterMapManager {
     private void prepare(PartitionConfig mapVoters, Optional<ClusterMap> first) {
         ReplicatedClusterMap attempt = lead(mapVoters, first);
         attempt.elected()
-                .compose(elected -> change(attempt, known -> known.isPresent() ? Optional.empty() : first))
+                .compose(
+                        elected -> change(attempt, known -> known.isPresent() ? Optional.empty() : first),
+                        lost -> attempt.findMapAfter(maps.newest()).onSuccess(found -> found.ifPresent(this::announce)))
                 .onFailure(cause -> LOG.debug("Not yet the leader of the cluster map: {}", cause.getMessage()));
     }
 

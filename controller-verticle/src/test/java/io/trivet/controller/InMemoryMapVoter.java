@@ -30,7 +30,7 @@ final class InMemoryMapVoter {
     final ClusterMapTracker maps = new ClusterMapTracker();
     final InMemoryNode node;
     private final int database;
-    private final LaneReplicas replica;
+    final LaneReplicas replica;
     private boolean admitted = true;
     private StoreReport store = StoreReport.NONE;
     List<UUID> declaredLost = List.of();

@@ -155,7 +155,9 @@ final class SimControllerProcess {
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, release);
         replicatedMap = Optional.of(attempt);
         attempt.elected()
-                .compose(elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
+                .compose(
+                        elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first),
+                        lost -> attempt.findMapAfter(map))
                 .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen))
                 .onFailure(cause -> {
                     if (cause instanceof ClusterMapCodec.LaterVersionException) {

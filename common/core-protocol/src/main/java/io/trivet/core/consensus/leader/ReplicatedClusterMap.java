@@ -30,8 +30,11 @@ public final class ReplicatedClusterMap {
     private final Leadership leadership;
     private final KeyCache cache;
     private final Release release;
+    private final Function<PartitionConfig, ReplicatedClusterMap> prepareWith;
 
-    private ReplicatedClusterMap(Leader leader, Release release) {
+    private ReplicatedClusterMap(
+            Leader leader, Release release, Function<PartitionConfig, ReplicatedClusterMap> prepareWith) {
+        this.prepareWith = prepareWith;
         this.leadership = leader.leadership();
         this.cache = leader.cache();
         this.release = release;
@@ -44,12 +47,36 @@ public final class ReplicatedClusterMap {
         LaneResources lane = new LaneResources(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
         leader.leadership().prepare();
-        return new ReplicatedClusterMap(leader, release);
+        return new ReplicatedClusterMap(leader, release, others -> prepare(env, others, ballots, release));
     }
 
     /** Succeeds when a quorum of the map voters has promised. */
     public Future<Void> elected() {
         return leadership.elected();
+    }
+
+    /**
+     * After a failed election, reads the map through the newer config that a voter has answered with. All nodes that
+     * knew that map may have crashed before they saved it, and the old config can then never win again.
+     *
+     * <p>An unfinished recovery also leaves a newer config, but from a map that is not chosen. So this proposes nothing,
+     * follows only the steps of a replica change, and returns only a map that has reached the newer config.
+     */
+    public Future<Optional<ClusterMap>> findMapAfter(Optional<ClusterMap> known) {
+        Optional<PartitionConfig> newer = known.map(ClusterMap::mapVoters)
+                .flatMap(voters -> leadership
+                        .proposer()
+                        .newerConfig()
+                        .filter(config -> config.epoch() > voters.epoch() && (config.isJoint() || voters.isJoint())));
+        if (newer.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        ReplicatedClusterMap reader = prepareWith.apply(newer.get());
+        return reader.elected()
+                .compose(elected -> reader.update(any -> Optional.empty()))
+                .andThen(read -> reader.resign("the map was only read"))
+                .map(read -> read.filter(
+                        map -> map.mapVoters().epoch() >= newer.get().epoch()));
     }
 
     /**

@@ -39,9 +39,6 @@ public interface ConsensusListener {
     /** This replica found two different rows with the same stamp. It now refuses all requests except prepares. */
     default void onConflictingRows(int partition) {}
 
-    /** Another replica knows a newer config, so this node should fetch the cluster map. */
-    default void onNewerConfig(int partition, PartitionConfig config) {}
-
     /** A task failed because of a bug. A later maintenance pass or the next leader repeats the work. */
     default void onInternalError(int partition, Throwable error) {}
 
