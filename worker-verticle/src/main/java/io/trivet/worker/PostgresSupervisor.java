@@ -9,6 +9,7 @@ import io.trivet.telemetry.Metrics;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,9 @@ final class PostgresSupervisor {
     /** Blocks, and fails unless the directory is usable, and a PostgreSQL that fits it is installed. */
     void check() {
         ServerStartup.requireWritable("DATA_DIR", dataDir);
+        if (Files.isRegularFile(dataDir)) {
+            throw new InvalidSettingsException(List.of("DATA_DIR=" + dataDir + " is a file. Name a directory."));
+        }
         try {
             OwnPostgres.binaries(dataDir);
         } catch (PostgresException unusable) {
@@ -97,7 +101,7 @@ final class PostgresSupervisor {
         binaries = postgres.orElseThrow().start(settings);
         binariesModifiedAt = binaries.modifiedAt();
         problem = Optional.empty();
-        LOG.info("Started PostgreSQL in {}, with the programs in {}", dataDir, binaries.home());
+        LOG.info("Started PostgreSQL {} in {}, with the programs in {}", binaries.version(), dataDir, binaries.home());
         schedule(POLL_MILLIS, this::watch);
     }
 
@@ -129,8 +133,8 @@ final class PostgresSupervisor {
         int crashes = recentCrashes.incrementAndGet();
         thread.schedule(recentCrashes::decrementAndGet, RECENT_MINUTES, TimeUnit.MINUTES);
         long pauseSeconds = (long) Math.min(MAX_PAUSE_SECONDS, Math.pow(2, crashes - 1));
-        String plan = "This is failure %d in %d minutes, so the worker restarts PostgreSQL after %d s"
-                .formatted(crashes, RECENT_MINUTES, pauseSeconds);
+        String plan = "The worker restarts PostgreSQL after %d s (failures in the last %d minutes: %d)"
+                .formatted(pauseSeconds, RECENT_MINUTES, crashes);
         problem = Optional.of(reason.replaceFirst("(?s) Output:.*", "") + " " + plan);
         LOG.error("{} {}.", reason, plan);
         schedule(TimeUnit.SECONDS.toMillis(pauseSeconds), this::startServer);

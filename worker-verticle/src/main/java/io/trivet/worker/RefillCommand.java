@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nExamples:",
             "  sudo trivet refill --config /etc/trivet/node.json --unit trivet",
-            "  docker compose exec w1 /trivet/run refill",
+            "  docker compose run --rm --no-deps w1 refill",
             "%nExit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 wrong release."
         })
 public final class RefillCommand implements Callable<Integer> {

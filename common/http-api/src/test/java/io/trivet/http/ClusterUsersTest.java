@@ -128,6 +128,7 @@ final class ClusterUsersTest {
         put(6, json("client")).problem(409, "command-outdated");
         put(8, json("client")).problem(409, "command-outdated");
         put(7, "{}").is(400);
+        put(7, json("ada", entry(OPERATOR).withTokens(List.of()))).is(400);
         put(7, json("ada", EMERGENCY)).is(400);
         put(7, json("ada", entry(CLIENT).withTokens(EMERGENCY.tokens()))).is(400);
         server.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));

@@ -18,6 +18,8 @@ record UsersCheck(Examination found) {
                         "Repair its connection to the other nodes, or stop it."))
                 .toList();
         return CheckResult.of(
-                "users", version == 0 ? "The cluster stores no users." : "All nodes have the latest users.", findings);
+                "users",
+                version == 0 ? "The cluster adds no users to any users file." : "All nodes have the latest users.",
+                findings);
     }
 }

@@ -68,7 +68,7 @@ final class DevelopmentMode {
                         ? ""
                         : " It has no users, so every client may do everything.",
                 dataDir.equals(temporary)
-                        ? "Its data is deleted when it stops. To keep data, set TRIVET_DATA_DIR."
+                        ? "Its data is temporary, so fsync is off. To keep data, set TRIVET_DATA_DIR."
                         : "Its data is in " + dataDir + ".");
         out.flush();
     }

@@ -68,8 +68,7 @@ public final class OwnPostgres implements AutoCloseable {
                     LinkOption.NOFOLLOW_LINKS);
             if (lock.tryLock() == null) {
                 lock.close();
-                throw new PostgresException("Another process of Trivet uses " + dataDir
-                        + ". Stop that process first, or choose another DATA_DIR.");
+                throw new PostgresException("Another process of Trivet uses " + dataDir + ". Stop that process first.");
             }
             return new OwnPostgres(dataDir.toRealPath(), lock);
         });
