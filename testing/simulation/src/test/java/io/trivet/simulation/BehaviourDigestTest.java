@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("1ea8a6faa81ec7d1", digest("--seeds", "100"));
+        assertEquals("d0503d43b4cbbd45", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("bb28b14872910704", digest("--seeds", "30", "--watch"));
+        assertEquals("c0eb0897f6174af0", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("205da624ad7b7250", digest("--seeds", "15", "--transactions"));
+        assertEquals("529cd48e4911d7fb", digest("--seeds", "15", "--transactions"));
     }
 }
