@@ -57,6 +57,7 @@ final class ClusterMapManager {
     private final MapMaintenance maintenance;
     private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
+    private final BallotGenerator searchBallots;
     private final CommandOrder order = new CommandOrder();
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
@@ -85,6 +86,7 @@ final class ClusterMapManager {
         this.maintenance = maintenance;
         this.candidacy = candidacy;
         this.ballots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
+        this.searchBallots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
     }
 
     /** @param exit gets the reason if this release does not fit the chosen map */
@@ -136,7 +138,7 @@ final class ClusterMapManager {
         attempt.elected()
                 .compose(
                         elected -> change(attempt, known -> known.isPresent() ? Optional.empty() : first),
-                        lost -> attempt.findMapAfter(maps.newest()).onSuccess(found -> found.ifPresent(this::announce)))
+                        lost -> useChosen(attempt.findMapAfter(maps.newest(), searchBallots)))
                 .onFailure(cause -> LOG.debug("Not yet the leader of the cluster map: {}", cause.getMessage()));
     }
 
@@ -158,14 +160,15 @@ final class ClusterMapManager {
 
     private Future<Optional<ClusterMap>> change(
             ReplicatedClusterMap replicatedMap, UnaryOperator<Optional<ClusterMap>> change) {
-        return replicatedMap
-                .update(change)
-                .onSuccess(chosen -> chosen.ifPresent(this::announce))
-                .onFailure(cause -> {
-                    if (cause instanceof ClusterMapCodec.LaterVersionException) {
-                        exitAsMisfit.accept(cause.getMessage());
-                    }
-                });
+        return useChosen(replicatedMap.update(change));
+    }
+
+    private Future<Optional<ClusterMap>> useChosen(Future<Optional<ClusterMap>> result) {
+        return result.onSuccess(chosen -> chosen.ifPresent(this::announce)).onFailure(cause -> {
+            if (cause instanceof ClusterMapCodec.LaterVersionException) {
+                exitAsMisfit.accept(cause.getMessage());
+            }
+        });
     }
 
     private void announce(ClusterMap map) {

@@ -65,7 +65,11 @@ final class UnsavedMapTest {
     }
 
     @Test
-    void theNextControllerDoesNotLeadWithTheConfigOfAnUnchosenMap() {
+    void theNextControllerDoesNotFollowAConfigThatARecoveryCouldHaveLeft() {
+        later = saved.mapVoters().recoverFrom(WorkerSet.of(0, 1));
+        crashing.update(known -> Optional.of(saved.withMapVoters(later)));
+        fixture.advance(500);
+
         ControllerFixture.TestController next = crashAndStartAnother();
 
         assertEquals(saved, next.map());

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("d0503d43b4cbbd45", digest("--seeds", "100"));
+        assertEquals("315e687a19b04edb", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("c0eb0897f6174af0", digest("--seeds", "30", "--watch"));
+        assertEquals("8e54221d03880e8e", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("529cd48e4911d7fb", digest("--seeds", "15", "--transactions"));
+        assertEquals("1b111c88138f6c49", digest("--seeds", "15", "--transactions"));
     }
 }

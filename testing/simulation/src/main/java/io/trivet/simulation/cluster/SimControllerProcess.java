@@ -35,6 +35,7 @@ final class SimControllerProcess {
     private final int number;
     private final Release release;
     private final BallotGenerator ballots;
+    private final BallotGenerator searchBallots;
     private final RandomPlanner planner;
     private final Map<UUID, LastHeartbeat> heartbeats = new TreeMap<>();
     private Optional<ClusterMap> map = Optional.empty();
@@ -54,6 +55,7 @@ final class SimControllerProcess {
         this.release = node.installed();
         this.number = WorkerSet.CONTROLLER_BIT | cluster.random().below(WorkerSet.CONTROLLER_BIT);
         this.ballots = new BallotGenerator(number, Ballot.NONE);
+        this.searchBallots = new BallotGenerator(number, Ballot.NONE);
         this.planner = new RandomPlanner(cluster, this);
     }
 
@@ -157,7 +159,7 @@ final class SimControllerProcess {
         attempt.elected()
                 .compose(
                         elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first),
-                        lost -> attempt.findMapAfter(map))
+                        lost -> attempt.findMapAfter(map, searchBallots))
                 .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen))
                 .onFailure(cause -> {
                     if (cause instanceof ClusterMapCodec.LaterVersionException) {

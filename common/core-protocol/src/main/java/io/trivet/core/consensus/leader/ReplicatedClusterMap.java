@@ -30,11 +30,11 @@ public final class ReplicatedClusterMap {
     private final Leadership leadership;
     private final KeyCache cache;
     private final Release release;
-    private final Function<PartitionConfig, ReplicatedClusterMap> prepareWith;
+    private final ReplicaEnvironment env;
+    private boolean resigned;
 
-    private ReplicatedClusterMap(
-            Leader leader, Release release, Function<PartitionConfig, ReplicatedClusterMap> prepareWith) {
-        this.prepareWith = prepareWith;
+    private ReplicatedClusterMap(Leader leader, Release release, ReplicaEnvironment env) {
+        this.env = env;
         this.leadership = leader.leadership();
         this.cache = leader.cache();
         this.release = release;
@@ -47,7 +47,7 @@ public final class ReplicatedClusterMap {
         LaneResources lane = new LaneResources(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
         leader.leadership().prepare();
-        return new ReplicatedClusterMap(leader, release, others -> prepare(env, others, ballots, release));
+        return new ReplicatedClusterMap(leader, release, env);
     }
 
     /** Succeeds when a quorum of the map voters has promised. */
@@ -59,24 +59,28 @@ public final class ReplicatedClusterMap {
      * After a failed election, reads the map through the newer config that a voter has answered with. All nodes that
      * knew that map may have crashed before they saved it, and the old config can then never win again.
      *
-     * <p>An unfinished recovery also leaves a newer config, but from a map that is not chosen. So this proposes nothing,
-     * follows only the steps of a replica change, and returns only a map that has reached the newer config.
+     * @param ballots only for these reads, because a generator never returns to an earlier epoch
      */
-    public Future<Optional<ClusterMap>> findMapAfter(Optional<ClusterMap> known) {
-        Optional<PartitionConfig> newer = known.map(ClusterMap::mapVoters)
-                .flatMap(voters -> leadership
-                        .proposer()
-                        .newerConfig()
-                        .filter(config -> config.epoch() > voters.epoch() && (config.isJoint() || voters.isJoint())));
-        if (newer.isEmpty()) {
+    public Future<Optional<ClusterMap>> findMapAfter(Optional<ClusterMap> known, BallotGenerator ballots) {
+        Optional<PartitionConfig> newer = known.flatMap(
+                map -> leadership.proposer().newerConfig().filter(config -> isStepOfChange(map.mapVoters(), config)));
+        if (resigned || newer.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        ReplicatedClusterMap reader = prepareWith.apply(newer.get());
+        PartitionConfig voters = newer.get();
+        ReplicatedClusterMap reader = prepare(env, voters, ballots, release);
         return reader.elected()
                 .compose(elected -> reader.update(any -> Optional.empty()))
                 .andThen(read -> reader.resign("the map was only read"))
                 .map(read -> read.filter(
-                        map -> map.mapVoters().epoch() >= newer.get().epoch()));
+                        map -> map.mapVoters().equals(voters) || map.mapVoters().epoch() > voters.epoch()));
+    }
+
+    /** Any other config, even that of an abort, may come from an unfinished recovery, whose map is not chosen (F15). */
+    private static boolean isStepOfChange(PartitionConfig known, PartitionConfig reported) {
+        return reported.isJoint()
+                ? reported.epoch() > known.epoch()
+                : known.isJoint() && reported.equals(known.completeChange());
     }
 
     /**
@@ -103,6 +107,7 @@ public final class ReplicatedClusterMap {
     }
 
     public void resign(String reason) {
+        resigned = true;
         leadership.resign(reason);
     }
 
