@@ -86,7 +86,8 @@ class OneProgramIT {
     void temporaryDataEndsWithTheNode() throws Exception {
         Process node = start(0, "");
         await(() -> log(node).contains("survives no failure. It has no users"));
-        Path temporary = Path.of(log(node).replaceFirst("(?s).*DATA_DIR=([^,]+), .*?Started PostgreSQL.*", "$1"));
+        Path temporary = Path.of(
+                send("GET", "/v1/report", "").body().replaceFirst("(?s).*(/tmp/trivet-dev-[-0-9a-f]+).*", "$1"));
 
         assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
         assertEquals(200, send("GET", "/", "").statusCode());
@@ -111,12 +112,7 @@ class OneProgramIT {
         builder.environment().keySet().removeIf(name -> name.startsWith("TRIVET_"));
         builder.environment()
                 .putAll(Map.of(
-                        "TRIVET_HTTP_PORT",
-                        Integer.toString(ports.httpPort(port)),
-                        "TRIVET_DATA_DIR",
-                        directory,
-                        "TRIVET_LOG_LEVEL",
-                        "info"));
+                        "TRIVET_HTTP_PORT", Integer.toString(ports.httpPort(port)), "TRIVET_DATA_DIR", directory));
         Process process = builder.start();
         processes.add(process);
         return process;
