@@ -57,6 +57,19 @@ import java.util.function.Supplier;
 
 /** Adds every route to the router, with its privilege, endpoint, body limit and query parameters. */
 final class ApiRoutes {
+    private static final String[] LIST_PARAMETERS = {
+        "prefix",
+        "start",
+        "end",
+        "reverse",
+        "delimiter",
+        "after",
+        "limit",
+        "values",
+        "conflicts",
+        "consistency",
+        "timeout"
+    };
     private static final int NO_BODY = 0;
     private static final int MAX_RECOVER_BYTES = 64 << 10;
     private static final String KEY = "/v1/kv/{key}";
@@ -145,10 +158,10 @@ final class ApiRoutes {
                 "ttl",
                 "max");
         data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "max", "acks", "timeout");
-        data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "conflicts", "timeout");
+        data(GET, "/v1/kv", keys::list, LIST_PARAMETERS);
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
-        noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");
-        data(GET, "/v1/count", prefixes::count, "prefix", "after", "timeout");
+        noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "start", "end", "after", "timeout");
+        data(GET, "/v1/count", prefixes::count, "prefix", "start", "end", "after", "timeout");
         data(
                 POST,
                 "/v1/batch",

@@ -258,7 +258,7 @@ paths:
       operationId: listKeys
       summary: List keys
       description: |
-        Returns keys in byte order. The list is not a snapshot, not even within a page. A page holds up to about 1 MiB
+        Returns keys in byte order. By default, not even one page is a snapshot. A page holds up to about 1 MiB
         and may be shorter than `limit`. Continue until `next` is absent.
       parameters:
         - name: prefix
@@ -266,8 +266,24 @@ paths:
           description: Only keys with this prefix
           schema: { type: string }
           example: users/
+        - $ref: '#/components/parameters/Start'
+        - $ref: '#/components/parameters/End'
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Limit'
+        - name: reverse
+          in: query
+          description: Start with the highest key
+          schema: { type: boolean, default: false }
+        - name: delimiter
+          in: query
+          description: Keys that have this text after the prefix appear only as their folder
+          schema: { type: string, minLength: 1 }
+        - name: consistency
+          in: query
+          description: |
+            `snapshot` returns all keys at one moment, up to 10,000 keys and `MAX_BATCH_SIZE`. It takes no `limit`,
+            `after` or `conflicts`.
+          schema: { type: string, enum: [linearizable, snapshot], default: linearizable }
         - name: values
           in: query
           description: Include the values
@@ -296,6 +312,8 @@ paths:
                     value: { text: hello }
                 next: AXVzZXJzLzE
         '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NotFinalized' }
+        '413': { $ref: '#/components/responses/TooLarge' }
         '503': { $ref: '#/components/responses/NotDone' }
     delete:
       tags: [keys]
@@ -310,6 +328,8 @@ paths:
           required: true
           schema: { type: string, minLength: 1 }
           example: tmp/
+        - $ref: '#/components/parameters/Start'
+        - $ref: '#/components/parameters/End'
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Timeout'
       responses:
@@ -324,6 +344,7 @@ paths:
                   deleted: { type: integer }
                   next: { $ref: '#/components/schemas/Next' }
         '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
   /v1/count:
@@ -338,6 +359,8 @@ paths:
           description: Only keys with this prefix
           schema: { type: string }
           example: users/
+        - $ref: '#/components/parameters/Start'
+        - $ref: '#/components/parameters/End'
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Timeout'
       responses:
@@ -352,6 +375,7 @@ paths:
                   count: { type: integer, format: int64 }
                   next: { $ref: '#/components/schemas/Next' }
         '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/locks/{name}:
     parameters:
@@ -1736,6 +1760,16 @@ components:
         By default a write waits for a majority of the replicas. With `all` it also waits for the others, until the
         timeout. The write succeeds even if they are late; check `Trivet-Replicas`.
       schema: { const: all }
+    Start:
+      name: start
+      in: query
+      description: Only this key and those above it
+      schema: { type: string, minLength: 1 }
+    End:
+      name: end
+      in: query
+      description: Only the keys below this one
+      schema: { type: string, minLength: 1 }
     After:
       name: after
       in: query
@@ -2134,8 +2168,18 @@ components:
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
+    NotFinalized:
+      description: The request needs `trivet upgrade finalize`. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          example:
+            type: urn:trivet:problem:upgrade-not-finalized
+            title: Upgrade not finalized
+            status: 409
+            detail: Snapshots, ranges and folders need 'trivet upgrade finalize'. Nothing was changed.
     TooLarge:
-      description: The request body is too large. Nothing was changed.
+      description: The request body or the snapshot is too large. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2257,6 +2301,7 @@ components:
         - urn:trivet:problem:version-conflict
         - urn:trivet:problem:command-refused
         - urn:trivet:problem:command-outdated
+        - urn:trivet:problem:upgrade-not-finalized
         - urn:trivet:problem:not-confirmed
         - urn:trivet:problem:precondition-failed
         - urn:trivet:problem:content-too-large
@@ -2298,6 +2343,7 @@ components:
       required: [keys]
       properties:
         keys: { type: array, items: { $ref: '#/components/schemas/KeyItem' } }
+        folders: { type: array, items: { type: string }, description: Absent if the page has no folder }
         next: { $ref: '#/components/schemas/Next' }
     KeyItem:
       type: object
@@ -2306,6 +2352,7 @@ components:
         key: { type: string }
         version: { $ref: '#/components/schemas/Version' }
         etag: { $ref: '#/components/schemas/Etag' }
+        fencing_number: { type: integer, format: int64, description: Absent until the upgrade from 1.0 is finalized }
         size: { type: integer, description: The size of the value in bytes }
         type: { type: string }
         modified_at: { type: string, format: date-time }

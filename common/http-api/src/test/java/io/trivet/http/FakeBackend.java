@@ -1,19 +1,20 @@
 package io.trivet.http;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.PageMerger;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Fakes listing, storage access and telemetry. Worker w4 is always empty, and w3 never answers. */
 final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySource {
@@ -48,11 +50,10 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         if (!listable) {
             return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));
         }
-        List<ListedKey> all = items(query.after(), query.values()).stream()
-                .filter(item -> item.key().text().startsWith(query.prefix().text()))
+        List<ListedKey> all = items(query)
                 .filter(item -> item.expiresAt() > workers.wallClock())
                 .toList();
-        return Future.succeededFuture(page(all, query.limit()));
+        return Future.succeededFuture(page(all, query));
     }
 
     @Override
@@ -62,7 +63,10 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Future<Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
-        return answers(worker).map(yes -> worker == EMPTY_WORKER ? Page.EMPTY : page(items(after, values), limit));
+        Query query = new Query(KeySpan.of(Bytes.EMPTY, after), limit, values, MAX_PAGE_BYTES, false, timeoutMillis);
+        return answers(worker)
+                .map(yes ->
+                        worker == EMPTY_WORKER ? Page.EMPTY : page(items(query).toList(), query));
     }
 
     private static Future<Void> answers(int worker) {
@@ -71,30 +75,18 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
                 : Future.succeededFuture();
     }
 
-    private List<ListedKey> items(Bytes after, boolean values) {
-        List<ListedKey> items = new ArrayList<>();
-        for (Map.Entry<Bytes, KeyState> entry : workers.states.entrySet()) {
-            KeyState state = entry.getValue();
-            if (entry.getKey().compareTo(after) > 0 && state.content() instanceof KeyState.Content.Value value) {
-                items.add(new ListedKey(
-                        entry.getKey(),
-                        state.etag(),
-                        state.version(),
-                        state.expiresAt(),
-                        state.writtenAt(),
-                        value.mediaType(),
-                        value.length(),
-                        values
-                                ? ListedKey.Payload.of(
-                                        value.bytes(), state.clock().shared())
-                                : ListedKey.Payload.NONE));
-            }
-        }
-        return items;
+    private Stream<ListedKey> items(Query query) {
+        return workers.states.entrySet().stream()
+                .filter(entry -> query.span().contains(entry.getKey()))
+                .flatMap(entry ->
+                        ListedKey.of(entry.getKey(), new Row(RowStamp.NONE, entry.getValue()), query.values()).stream())
+                .map(query.span()::entryOf);
     }
 
-    private static Page page(List<ListedKey> items, int limit) {
-        return items.size() > limit ? new Page(items.subList(0, limit), true) : new Page(items, false);
+    private static Page page(List<ListedKey> items, Query query) {
+        PageMerger merger = new PageMerger(query);
+        merger.add(new LanePage(items, false, List.of()));
+        return merger.page();
     }
 
     @Override

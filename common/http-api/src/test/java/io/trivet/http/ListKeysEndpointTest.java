@@ -9,11 +9,13 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.TestVersions;
 import io.trivet.core.sharing.Version;
+import io.trivet.fixture.FixedValues;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +36,7 @@ class ListKeysEndpointTest {
     void reset() {
         SERVER.reset();
         SERVER.backend.listable = true;
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
     }
 
     private static void store(int keys) {
@@ -137,6 +140,32 @@ class ListKeysEndpointTest {
     }
 
     @Test
+    void aSnapshotIsWholeOrRefused() {
+        store(1);
+        KeyState state = SERVER.workers.states.get(Bytes.utf8("k100"));
+        IntStream.range(0, 10_000).forEach(i -> SERVER.workers.states.put(Bytes.utf8("a" + i), state));
+
+        assertEquals(
+                10_000, walk("/v1/kv?consistency=snapshot&prefix=a", "keys").size());
+        SERVER.get("/v1/kv?consistency=snapshot").problem(413, "content-too-large");
+        SERVER.get("/v1/kv?consistency=snapshot&limit=1").problem(400, "unknown-parameter");
+    }
+
+    @Test
+    void anEmptyBoundDeletesNothing() {
+        SERVER.delete("/v1/kv?prefix=k&end=").problem(400, "malformed-key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consistency=snapshot", "start=a", "end=a", "reverse=true", "delimiter=/"})
+    void newOptionsNeedTheSecondClusterVersion(String query) {
+        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
+
+        SERVER.get("/v1/kv?" + query).problem(409, "upgrade-not-finalized");
+        SERVER.get("/v1/kv").is(200);
+    }
+
+    @Test
     void pagingSkipsDeletedAndExpiredKeys() {
         store(10);
         SERVER.delete("/v1/kv/k100").is(204);
@@ -171,6 +200,9 @@ class ListKeysEndpointTest {
                 "limit=-1",
                 "limit=99999999999",
                 "values=yes",
+                "reverse=yes",
+                "consistency=local",
+                "conflicts=true&delimiter=/",
                 "after=k100",
                 "after=",
                 "after=%2F%2F",

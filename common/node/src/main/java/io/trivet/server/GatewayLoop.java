@@ -120,7 +120,7 @@ public final class GatewayLoop {
         AddressLookup directory = node.membership.directory();
         return new Backend(
                 new Backend.GatewayCalls(this::submit, this::run),
-                new ClusterKeyListing(leaders, scheduler, search),
+                new ClusterKeyListing(leaders, scheduler, search, new SecureRandom()::nextLong),
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
                 new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),

@@ -9,6 +9,7 @@ import io.trivet.core.link.PullPage;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.ClusterMap;
@@ -70,10 +71,18 @@ final class RpcLeaderClient implements ListingTransport, WatchFeedClient, Backup
 
     @Override
     public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
-        Optional<String> address =
-                directory.laneAddress(worker, query.partitions().get(0));
-        return send(address, new RpcRequest.ListKeys(query), timeoutMillis)
+        return send(laneOf(worker, query), new RpcRequest.ListKeys(query), timeoutMillis)
                 .map(response -> ((RpcResponse.KeyPage) response).page());
+    }
+
+    @Override
+    public Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis) {
+        return send(laneOf(worker, mark.query()), new RpcRequest.Mark(mark), timeoutMillis)
+                .map(response -> ((RpcResponse.Marked) response).answer());
+    }
+
+    private Optional<String> laneOf(int worker, LaneQuery query) {
+        return directory.laneAddress(worker, query.partitions().get(0));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.trivet.server;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.KeyListing;
@@ -65,7 +66,8 @@ final class RpcStorageClient implements WorkerStorageClient {
 
     @Override
     public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
-        PageMerger merger = new PageMerger(new Query(Bytes.EMPTY, after, limit, values, MAX_PAGE_BYTES, timeoutMillis));
+        PageMerger merger = new PageMerger(
+                new Query(KeySpan.of(Bytes.EMPTY, after), limit, values, MAX_PAGE_BYTES, false, timeoutMillis));
         RpcRequest stored = new RpcRequest.ListStoredKeys(after, limit, values);
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {

@@ -10,6 +10,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Query;
@@ -69,8 +70,8 @@ final class ClusterKeyListingTest {
         gateway.updateMap(fixture.map);
         LeaderSearch search = new LeaderSearch(gateway);
         RpcLeaderClient leaders = new RpcLeaderClient(fixture.endpoint, fixture.cluster, fixture.directory, search);
-        return new ClusterKeyListing(leaders, scheduler, search)
-                .page(new Query(Bytes.EMPTY, Bytes.EMPTY, 100, false, 1 << 20, timeoutMillis));
+        return new ClusterKeyListing(leaders, scheduler, search, () -> 1)
+                .page(new Query(KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 100, false, 1 << 20, false, timeoutMillis));
     }
 
     private static List<String> keys(Future<KeyListing.Page> page) {

@@ -45,6 +45,7 @@ final class SimulationIT {
         return List.of(
                 event("elections", counters -> counters.elections),
                 event("lists", counters -> counters.lists),
+                event("snapshots", counters -> counters.snapshots),
                 event("ballot renewals", counters -> counters.ballotRenewals),
                 event("restamped rows", counters -> counters.restamps),
                 event("orphans overwritten", counters -> counters.orphansOverwritten),

@@ -36,7 +36,7 @@ final class ExpiryQuery implements FencedQuery<ExpiryQuery.Request, List<KeyExpi
                 .addValue(request.partition)
                 .addValue(request.prefixes.stream().map(RowColumns::buffer).toArray(Buffer[]::new))
                 .addValue(request.prefixes.stream()
-                        .map(prefix -> Buffer.buffer(ListQuery.prefixEnd(prefix.array())))
+                        .map(prefix -> RowColumns.buffer(prefix.prefixEnd()))
                         .toArray(Buffer[]::new))
                 .addValue((long) request.limit);
     }

@@ -1,16 +1,13 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
-import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
-import io.trivet.core.sharing.SitePlan;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -19,30 +16,33 @@ import java.util.List;
  *
  * <p>The state of a shared row may hold further versions, so it counts towards the size of a page.
  */
-final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
+record ListQuery(String sql) implements FencedQuery<ListQuery.Request, ListPage> {
     private static final String SQL = Fence.READ_GUARD + """
             select l.key, case when l.bytes_before < $9 then l.state end,
               case when $8 and l.bytes_before < $9 then l.value end, l.size, l.bytes_before, l.place
             from f left join lateral (
-              select a.*, sum(a.bytes) over (order by a.key rows unbounded preceding) - a.bytes as bytes_before
+              select a.*, sum(a.bytes) over (order by a.key %2$s rows unbounded preceding) - a.bytes as bytes_before
               from (
                 select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
                   lateral (
                     select key, state, octet_length(value) as size, case when $8 then value end as value,
                       case when $8 then octet_length(value) else 0 end
                         + case when %1$s then octet_length(state) else 0 end as bytes,
-                      row_number() over (order by r.key rows unbounded preceding) as place
+                      row_number() over (order by r.key %2$s rows unbounded preceding) as place
                     from rows r
                     where r.partition = i.partition and r.fill = coalesce(p.fill, 0)
                       and r.key >= $4 and r.key < $5
                       and r.value is not null
                       and (r.due_at is null or r.due_at not between 1 and $7 or $11 and %1$s)
-                    order by r.key limit $10
+                    order by r.key %2$s limit $10
                   ) r
-                order by r.key limit $6
+                order by r.key %2$s limit $6
               ) a
             ) l on true
-            order by l.key""".formatted(RowColumns.IS_SHARED);
+            order by l.key %2$s""";
+
+    static final ListQuery FORWARD = new ListQuery(SQL.formatted(RowColumns.IS_SHARED, "asc"));
+    static final ListQuery REVERSE = new ListQuery(SQL.formatted(RowColumns.IS_SHARED, "desc"));
 
     /**
      * @param partitionLimit the page ends early if one partition has more of its keys than this
@@ -51,8 +51,7 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
      */
     record Request(
             List<Integer> partitions,
-            Bytes prefix,
-            Bytes after,
+            KeySpan span,
             int limit,
             int partitionLimit,
             long valueBytes,
@@ -76,42 +75,23 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
         }
 
         Request withoutPartitionLimit() {
-            return new Request(partitions, prefix, after, limit, limit, valueBytes, expiryCutoff, withExpiredShared);
+            return new Request(partitions, span, limit, limit, valueBytes, expiryCutoff, withExpiredShared);
         }
-    }
-
-    @Override
-    public String sql() {
-        return SQL;
     }
 
     @Override
     public void bind(List<Request> requests, Tuple parameters) {
         Request request = requests.get(0);
-        byte[] from = request.after.successor().array();
-        byte[] prefix = request.prefix.array();
         parameters
                 .addValue(request.partitions.toArray(Integer[]::new))
-                .addValue(Buffer.buffer(Arrays.compareUnsigned(from, prefix) > 0 ? from : prefix))
-                .addValue(Buffer.buffer(prefixEnd(prefix)))
+                .addValue(RowColumns.buffer(request.span.from()))
+                .addValue(RowColumns.buffer(request.span.to()))
                 .addValue(request.limit + 1L)
                 .addValue(request.expiryCutoff)
                 .addValue(request.withValues())
                 .addValue(request.maxBytes())
                 .addValue(request.partitionLimit + 1L)
                 .addValue(request.withExpiredShared);
-    }
-
-    /** Returns the smallest key above all keys of clients with this prefix. */
-    static byte[] prefixEnd(byte[] prefix) {
-        for (int last = prefix.length - 1; last >= 0; last--) {
-            if (prefix[last] != (byte) 0xFF) {
-                byte[] prefixEnd = Arrays.copyOf(prefix, last + 1);
-                prefixEnd[last]++;
-                return prefixEnd;
-            }
-        }
-        return SitePlan.RESERVED.array().clone();
     }
 
     @Override
@@ -142,6 +122,6 @@ final class ListQuery implements FencedQuery<ListQuery.Request, ListPage> {
                 state.writtenAt(),
                 value.mediaType(),
                 row.getInteger("size"),
-                withValue ? ListedKey.Payload.of(value.bytes(), state.clock().shared()) : ListedKey.Payload.NONE);
+                ListedKey.Payload.of(value.bytes(), state.clock(), withValue));
     }
 }

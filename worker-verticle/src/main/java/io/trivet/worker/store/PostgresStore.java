@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyHash;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.transport.message.EventBusAddresses;
@@ -216,29 +217,28 @@ public final class PostgresStore implements ReplicaStorage {
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
         long past = context.scheduler().wallClockMillis() - MAX_CLOCK_SKEW_MILLIS;
-        return list(partitions, prefix, after, limit, valueBytes, past, true);
+        return list(partitions, span, limit, valueBytes, past, true);
     }
 
     /** Lists the keys that have not expired by this worker's clock. A page holds about 1 MiB of values at most. */
     public Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {
         long now = context.scheduler().wallClockMillis();
-        return list(partitions, Bytes.EMPTY, after, limit, values ? MAX_LIST_BYTES : 0, now, false);
+        return list(partitions, KeySpan.of(Bytes.EMPTY, after), limit, values ? MAX_LIST_BYTES : 0, now, false);
     }
 
     private Future<ListPage> list(
             List<Integer> partitions,
-            Bytes prefix,
-            Bytes after,
+            KeySpan span,
             int limit,
             long valueBytes,
             long expiryCutoff,
             boolean withExpiredShared) {
         int partitionLimit = KeyHash.likelyShare(limit, 1, partitions.size());
         ListQuery.Request request = new ListQuery.Request(
-                partitions, prefix, after, limit, partitionLimit, valueBytes, expiryCutoff, withExpiredShared);
-        return scan(partitions, prefix, () -> queries.list(request));
+                partitions, span, limit, partitionLimit, valueBytes, expiryCutoff, withExpiredShared);
+        return scan(partitions, span.prefix(), () -> queries.list(request));
     }
 
     private <T> Future<T> scan(int partition, Supplier<Future<T>> query) {

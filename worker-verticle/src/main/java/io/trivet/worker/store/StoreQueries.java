@@ -28,7 +28,6 @@ final class StoreQueries {
     private static final Fence.Check FENCE = new Fence.Check();
     private static final ReadQuery READ = new ReadQuery();
     private static final ExpiryQuery EXPIRIES = new ExpiryQuery();
-    private static final ListQuery LIST = new ListQuery();
     private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
     private static final DigestQuery DIGEST = new DigestQuery();
     private static final RowRangeQuery RANGE = new RowRangeQuery();
@@ -37,7 +36,8 @@ final class StoreQueries {
 
     static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql());
     static final List<String> LIST_STATEMENTS = Stream.concat(
-                    Stream.of(EXPIRIES.sql(), LIST.sql(), LOAD_STATES.sql()), LogTable.STATEMENTS.stream())
+                    Stream.of(EXPIRIES.sql(), ListQuery.FORWARD.sql(), ListQuery.REVERSE.sql(), LOAD_STATES.sql()),
+                    LogTable.STATEMENTS.stream())
             .toList();
     static final List<String> SCAN_STATEMENTS = List.of(
             DIGEST.sql(),
@@ -79,7 +79,8 @@ final class StoreQueries {
         reads = queue(
                 reader.of(READ), MAX_KEYS_PER_READ, request -> request.keys().size(), 1);
         expiries = scanQueue(lister.of(EXPIRIES));
-        lists = scanQueue(lister.of(LIST));
+        lists = scanQueue(one -> lister.of(one.get(0).span().reverse() ? ListQuery.REVERSE : ListQuery.FORWARD)
+                .apply(one));
         stateLoads = scanQueue(lister.of(LOAD_STATES));
         tasks = scanQueue(one -> run(one.get(0), context.scheduler()));
         digests = scanQueue(scanner.of(DIGEST));

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -65,12 +66,12 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
-        return list(partitions, prefix, after, limit, 0);
+        return list(partitions, KeySpan.of(prefix, after), limit, 0);
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
-        return loop.onLoop(() -> store.list(partitions, prefix, after, limit, valueBytes));
+    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+        return loop.onLoop(() -> store.list(partitions, span, limit, valueBytes));
     }
 
     Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {

@@ -13,6 +13,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
@@ -71,6 +72,17 @@ class ListQueryTest {
     }
 
     @Test
+    void listsARangeInReverse() {
+        store(0, entry("a", 1, 1, "v"), entry("b", 1, 1, "v"), entry("d", 1, 1, "v"));
+        store(1, entry("c", 1, 1, "v"), entry("e", 1, 1, "v"));
+        KeySpan span = new KeySpan(Bytes.EMPTY, Bytes.utf8("b"), Bytes.utf8("e"), true, Bytes.EMPTY, Bytes.EMPTY);
+
+        assertEquals(List.of("d", "c"), keys(await(store.list(ALL, span, 2, 0))));
+        assertEquals(List.of("d"), keys(await(store.list(ALL, span, 2, 1))), "the bytes count from the highest key");
+        assertEquals(List.of("b"), keys(await(store.list(ALL, span.afterKey(Bytes.utf8("c")), 2, 0))));
+    }
+
+    @Test
     void aForgedPageTokenCannotLeaveThePrefix() {
         store(0, entry("b", 1, 1, "secret"), entry("m/1", 1, 1, "v"), entry("z", 1, 1, "secret"));
         assertEquals(List.of("m/1"), keys(list("m/", "a", 10)));
@@ -80,12 +92,13 @@ class ListQueryTest {
     @Test
     void comparesPrefixesAsBytes() {
         Row row = entry("", 1, 1, "v").row();
-        Bytes highest = Bytes.of(new byte[] {'a', -1, -1});
+        Bytes highest =
+                Bytes.utf8("a" + Character.toString(Character.MAX_CODE_POINT).repeat(2));
         store(0, entry("a", 1, 1, "v"), entry("ab", 1, 1, "v"), entry("b", 1, 1, "v"), new Row.Entry(highest, row));
         assertEquals(List.of("ab"), keys(list("ab", "", 10)));
         assertEquals(3, list("a", "", 10).items().size());
         assertEquals(List.of("ab"), keys(list("a", "a", 1)));
-        Bytes prefix = Bytes.of(new byte[] {'a', -1});
+        Bytes prefix = Bytes.utf8("a" + Character.toString(Character.MAX_CODE_POINT));
         ListPage high = await(store.list(ALL, prefix, Bytes.EMPTY, 10));
         assertEquals(List.of(highest), high.items().stream().map(ListedKey::key).toList());
     }
@@ -124,7 +137,7 @@ class ListQueryTest {
     void countsTheFurtherVersionsOfSharedKeys() {
         Bytes versions = Bytes.utf8("v".repeat(600_000));
         List.of("a", "b", "c").forEach(key -> store(0, shared(key, KeyState.NEVER, versions)));
-        ListPage page = await(store.list(ALL, Bytes.EMPTY, Bytes.EMPTY, 10, 500_000));
+        ListPage page = await(store.list(ALL, KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, 500_000));
         assertEquals(
                 List.of(versions), page.items().stream().map(ListedKey::shared).toList());
         assertTrue(page.hasMore());

@@ -70,7 +70,7 @@ class QueryPlansTest {
         PgConnection session = database.session(PostgresConnections.SESSION_SETTINGS);
 
         Map.of(
-                        new ListQuery().sql(),
+                        ListQuery.FORWARD.sql(),
                         "rows_pkey",
                         RowSummaryQuery.ALL.sql(),
                         "rows_pkey",
@@ -80,6 +80,8 @@ class QueryPlansTest {
                     String plan = plan(session, database, sql);
                     assertTrue(plan.contains("Index Scan using " + index + " on rows"), plan);
                 });
+        String reverse = plan(session, database, ListQuery.REVERSE.sql());
+        assertTrue(reverse.contains("Index Scan Backward using rows_pkey on rows"), reverse);
     }
 
     @Test

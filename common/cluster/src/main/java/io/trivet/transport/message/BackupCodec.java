@@ -86,7 +86,7 @@ final class BackupCodec {
 
     static void writeResponse(ByteWriter out, BackupResponse response) {
         out.writeByte(STATUSES.indexOf(response.status()));
-        out.writeList(response.values(), RpcCodec::writeListedKey);
+        out.writeList(response.values(), (to, item) -> ListCodec.writeKey(to, item, false));
         out.writeList(response.deleted(), ByteWriter::writeBytes);
         out.writeMap(response.intents(), ByteWriter::writeBytes, IntentCodec::write);
     }
@@ -94,7 +94,7 @@ final class BackupCodec {
     static BackupResponse readResponse(ByteReader in) {
         return new BackupResponse(
                 STATUSES.get(in.readByte(STATUSES.size() - 1)),
-                in.readList(RpcCodec.MIN_LISTED_KEY_BYTES, RpcCodec::readListedKey),
+                ListCodec.readKeys(in, false),
                 in.readList(1, ByteReader::readBytes),
                 in.readMap(ByteReader::readBytes, IntentCodec::read));
     }

@@ -4,11 +4,10 @@ import static io.trivet.core.data.ByteReader.malformed;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.listing.LanePage;
-import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.WorkerSet;
@@ -40,6 +39,8 @@ public final class RpcCodec {
     private static final int GET_CLOCK = 15;
     private static final int LINK = 16;
     private static final int GET_INVENTORY = 17;
+    private static final int LIST_SPAN = 18;
+    private static final int MARK = 19;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -57,8 +58,10 @@ public final class RpcCodec {
     private static final int CLOCK = 12;
     private static final int LINK_PAGE = 13;
     private static final int INVENTORY = 14;
+    private static final int NUMBERED_KEY_PAGE = 15;
+    private static final int MARKED = 16;
 
-    static final int MIN_LISTED_KEY_BYTES = 16;
+    private static final List<SnapshotMark.Step> STEPS = List.of(SnapshotMark.Step.values());
     private static final List<Status> STATUSES =
             List.of(Status.DONE, Status.REFUSED, Status.NOT_STARTED, Status.UNKNOWN, Status.OUTDATED);
 
@@ -111,13 +114,12 @@ public final class RpcCodec {
 
     private static void writeQuery(ByteWriter out, RpcRequest request) {
         if (request instanceof RpcRequest.ListKeys keys) {
-            LaneQuery listing = keys.query();
-            out.writeByte(LIST_KEYS);
-            out.writeList(listing.partitions(), ByteWriter::writePartition);
-            out.writeBytes(listing.prefix());
-            out.writeBytes(listing.after());
-            out.writeVarint(listing.limit());
-            out.writeBoolean(listing.includeValues());
+            out.writeByte(keys.query().isPlain() ? LIST_KEYS : LIST_SPAN);
+            ListCodec.writeQuery(out, keys.query(), !keys.query().isPlain());
+        } else if (request instanceof RpcRequest.Mark marking) {
+            out.writeByte(MARK);
+            ListCodec.writeQuery(out, marking.mark().query(), true);
+            out.writeByte(STEPS.indexOf(marking.mark().step()));
         } else if (request instanceof RpcRequest.GetFacts) {
             out.writeByte(GET_FACTS);
         } else if (request instanceof RpcRequest.GetInventory) {
@@ -158,13 +160,11 @@ public final class RpcCodec {
             case TAKE_LEADERSHIP -> new RpcRequest.TakeLeadership(in.readPartition());
             case TRANSFER_LEADERSHIP ->
                 new RpcRequest.TransferLeadership(in.readPartition(), in.readVarint(Integer.MAX_VALUE));
-            case LIST_KEYS ->
-                new RpcRequest.ListKeys(new LaneQuery(
-                        in.readList(1, ByteReader::readPartition),
-                        in.readBytes(),
-                        in.readBytes(),
-                        in.readVarint(Integer.MAX_VALUE),
-                        in.readBoolean()));
+            case LIST_KEYS -> new RpcRequest.ListKeys(ListCodec.readQuery(in, false));
+            case LIST_SPAN -> new RpcRequest.ListKeys(ListCodec.readQuery(in, true));
+            case MARK ->
+                new RpcRequest.Mark(
+                        new SnapshotMark(ListCodec.readQuery(in, true), STEPS.get(in.readByte(STEPS.size() - 1))));
             case GET_STORED_ROW -> new RpcRequest.GetStoredRow(in.readPartition(), in.readBytes());
             case LIST_STORED_KEYS ->
                 new RpcRequest.ListStoredKeys(in.readBytes(), in.readVarint(Integer.MAX_VALUE), in.readBoolean());
@@ -211,10 +211,14 @@ public final class RpcCodec {
             out.writeFixed(clock.wallClockMillis());
         } else if (response instanceof RpcResponse.KeyPage keys) {
             LanePage page = keys.page();
-            out.writeByte(KEY_PAGE);
-            out.writeList(page.items(), RpcCodec::writeListedKey);
+            out.writeByte(keys.withFencingNumbers() ? NUMBERED_KEY_PAGE : KEY_PAGE);
+            out.writeList(page.items(), (to, item) -> ListCodec.writeKey(to, item, keys.withFencingNumbers()));
             out.writeBoolean(page.hasMore());
             out.writeList(page.unservedPartitions(), ByteWriter::writePartition);
+        } else if (response instanceof RpcResponse.Marked marked) {
+            out.writeByte(MARKED);
+            out.writeBoolean(marked.answer().unchanged());
+            out.writeVarint(marked.answer().restMillis());
         } else if (response instanceof RpcResponse.StoredRow stored) {
             out.writeByte(STORED_ROW);
             out.writeOptional(stored.row(), RowCodec::write);
@@ -249,11 +253,9 @@ public final class RpcCodec {
             case INVENTORY -> new RpcResponse.Inventory(NodeFactsCodec.readInventory(in));
             case CLOCK -> new RpcResponse.Clock(in.readFixedLong());
             case OK -> new RpcResponse.Ok();
-            case KEY_PAGE ->
-                new RpcResponse.KeyPage(new LanePage(
-                        in.readList(MIN_LISTED_KEY_BYTES, RpcCodec::readListedKey),
-                        in.readBoolean(),
-                        in.readList(1, ByteReader::readPartition)));
+            case KEY_PAGE -> ListCodec.readPage(in, false);
+            case NUMBERED_KEY_PAGE -> ListCodec.readPage(in, true);
+            case MARKED -> new RpcResponse.Marked(new SnapshotMark.Answer(in.readBoolean(), in.readVarint()));
             case STORED_ROW -> new RpcResponse.StoredRow(in.readOptional(RowCodec::read));
             case COMMAND_RESULT ->
                 new RpcResponse.CommandResult(
@@ -264,32 +266,6 @@ public final class RpcCodec {
             case FAILED -> new RpcResponse.Failed(in.readString());
             default -> throw malformed("unknown response type");
         };
-    }
-
-    static void writeListedKey(ByteWriter out, ListedKey item) {
-        out.writeBytes(item.key());
-        out.writeStamp(item.etag());
-        out.writeVarint(item.version());
-        out.writeExpiry(item.expiresAt());
-        out.writeVarint(item.writtenAt());
-        out.writeString(item.contentType());
-        out.writeVarint(item.size());
-        out.writeOptional(item.value(), (to, value) -> {
-            to.writeBytes(value);
-            to.writeBytes(item.shared());
-        });
-    }
-
-    static ListedKey readListedKey(ByteReader in) {
-        return new ListedKey(
-                in.readBytes(),
-                in.readStamp(),
-                in.readVarint(),
-                in.readExpiry(),
-                in.readVarint(),
-                in.readString(),
-                in.readVarint(Integer.MAX_VALUE),
-                in.readBoolean() ? ListedKey.Payload.of(in.readBytes(), in.readBytes()) : ListedKey.Payload.NONE);
     }
 
     // ---------------------------------------------------------------- admin commands

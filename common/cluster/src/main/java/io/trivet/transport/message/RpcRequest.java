@@ -10,6 +10,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
 import java.util.List;
@@ -30,6 +31,7 @@ public sealed interface RpcRequest {
             Map.entry(TakeLeadership.class, RpcResponse.Ok.class),
             Map.entry(TransferLeadership.class, RpcResponse.Ok.class),
             Map.entry(ListKeys.class, RpcResponse.KeyPage.class),
+            Map.entry(Mark.class, RpcResponse.Marked.class),
             Map.entry(GetStoredRow.class, RpcResponse.StoredRow.class),
             Map.entry(ListStoredKeys.class, RpcResponse.KeyPage.class),
             Map.entry(PollChanges.class, RpcResponse.PolledChanges.class),
@@ -147,6 +149,8 @@ public sealed interface RpcRequest {
 
     /** Asks for a page of keys, in key order. Only leaders that have verified their stored rows can answer. */
     record ListKeys(LaneQuery query) implements RpcRequest {}
+
+    record Mark(SnapshotMark mark) implements RpcRequest {}
 
     /** Asks for the row that the receiver stores for a key. The row may not be the chosen one. */
     record GetStoredRow(int partition, Bytes key) implements RpcRequest {}

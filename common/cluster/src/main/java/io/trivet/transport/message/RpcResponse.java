@@ -7,6 +7,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.PullPage;
 import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import java.util.Optional;
@@ -29,8 +30,10 @@ public sealed interface RpcResponse {
 
     record Ok() implements RpcResponse {}
 
-    /** One page of a key listing. */
-    record KeyPage(LanePage page) implements RpcResponse {}
+    /** One page of a key listing. Fencing numbers need the second cluster version. */
+    record KeyPage(LanePage page, boolean withFencingNumbers) implements RpcResponse {}
+
+    record Marked(SnapshotMark.Answer answer) implements RpcResponse {}
 
     /**
      * The result of an admin command.

@@ -26,6 +26,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Decision;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
@@ -33,6 +34,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.topology.WorkerSet;
@@ -54,6 +56,13 @@ final class RequestFormatTest {
 
     private static final RpcRequest SET_USERS = new RpcRequest.RunCommand(new AdminCommand.SetUsers(40, KEY));
 
+    private static final LaneQuery SPAN = new LaneQuery(
+            List.of(5, 200),
+            new KeySpan(KEY, Bytes.utf8("a"), Bytes.utf8("z"), true, Bytes.utf8("/"), OTHER_KEY),
+            100,
+            true,
+            7);
+
     private final SampleFile file = new SampleFile(1, "requests");
 
     @Test
@@ -66,6 +75,7 @@ final class RequestFormatTest {
         addTransactionSteps();
         addBackupsAndLinks();
         file.leaveToLaterVersion(SET_USERS);
+        List.of(SnapshotMark.Step.values()).forEach(step -> file.leaveToLaterVersion(mark(step)));
         file.verify(RpcRequest.class);
     }
 
@@ -82,7 +92,13 @@ final class RequestFormatTest {
                 new TransactionStep.WriteIntent(9, 500, Optional.empty(), Optional.empty(), query, 700);
         second.add(FORMAT, "execute.write-intent-with-limit", execute(limited, Precondition.NONE, false));
         second.add(FORMAT, "command.set-users", SET_USERS);
+        second.add(FORMAT, "list-span", new RpcRequest.ListKeys(SPAN));
+        second.addEach(FORMAT, "mark", SnapshotMark.Step.values(), RequestFormatTest::mark);
         second.verify();
+    }
+
+    private static RpcRequest mark(SnapshotMark.Step step) {
+        return new RpcRequest.Mark(new SnapshotMark(SPAN, step));
     }
 
     private void addNodeRequests() {
@@ -94,7 +110,10 @@ final class RequestFormatTest {
         add("declare-lost", new RpcRequest.DeclareLost(ID, List.of(new UUID(1, 2))));
         add("take-leadership", new RpcRequest.TakeLeadership(-1));
         add("transfer-leadership", new RpcRequest.TransferLeadership(5, 3));
-        add("list-keys", new RpcRequest.ListKeys(new LaneQuery(List.of(5, 200), KEY, OTHER_KEY, 100, true)));
+        add(
+                "list-keys",
+                new RpcRequest.ListKeys(
+                        new LaneQuery(List.of(5, 200), KeySpan.of(KEY, OTHER_KEY), 100, true, LaneQuery.NO_SNAPSHOT)));
         add("get-stored-row", new RpcRequest.GetStoredRow(5, KEY));
         add("list-stored-keys", new RpcRequest.ListStoredKeys(KEY, 100, true));
         List<ChangePoll.PartitionPosition> positions =

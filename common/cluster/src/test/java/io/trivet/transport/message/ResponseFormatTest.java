@@ -26,11 +26,13 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Decision;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.WatchPosition;
@@ -47,7 +49,7 @@ final class ResponseFormatTest {
     private static final SampleFormat<RpcResponse> FORMAT =
             SampleFormat.ofFields(RpcCodec::writeResponse, RpcCodec::readResponse);
     private static final ListedKey WITH_VALUE =
-            ListedKey.of(KEY, FULL_ROW, true).orElseThrow();
+            withoutFencingNumber(ListedKey.of(KEY, FULL_ROW, true).orElseThrow());
 
     private final SampleFile file = new SampleFile(1, "responses");
 
@@ -62,10 +64,27 @@ final class ResponseFormatTest {
                 List.of(new NodeInventory.Reading("gauge", "subject", 7)),
                 List.of(new NodeInventory.Shared("REPLICAS", "4e074085", "3"))));
         file.leaveToLaterVersion(inventory);
+        RpcResponse marked = new RpcResponse.Marked(new SnapshotMark.Answer(true, 300));
+        file.leaveToLaterVersion(marked);
         file.verify(RpcResponse.class);
         SampleFile second = new SampleFile(2, "responses");
         second.add(FORMAT, "inventory", inventory);
+        second.add(FORMAT, "marked", marked);
+        List<ListedKey> items = List.of(ListedKey.of(KEY, FULL_ROW, true).orElseThrow(), ListedKey.folder(OTHER_KEY));
+        second.add(FORMAT, "numbered-key-page", new RpcResponse.KeyPage(new LanePage(items, true, List.of(5)), true));
         second.verify();
+    }
+
+    private static ListedKey withoutFencingNumber(ListedKey item) {
+        return new ListedKey(
+                item.key(),
+                item.etag(),
+                item.version(),
+                item.expiresAt(),
+                item.writtenAt(),
+                item.contentType(),
+                item.size(),
+                new ListedKey.Payload(item.value(), new KeyClock(0, item.shared())));
     }
 
     private void addNodeResponses() {
@@ -95,8 +114,11 @@ final class ResponseFormatTest {
     }
 
     private void addPages() {
-        ListedKey withoutValue = ListedKey.of(OTHER_KEY, ROW, false).orElseThrow();
-        add("key-page", new RpcResponse.KeyPage(new LanePage(List.of(WITH_VALUE, withoutValue), true, List.of(5))));
+        ListedKey withoutValue =
+                withoutFencingNumber(ListedKey.of(OTHER_KEY, ROW, false).orElseThrow());
+        add(
+                "key-page",
+                new RpcResponse.KeyPage(new LanePage(List.of(WITH_VALUE, withoutValue), true, List.of(5)), false));
         add("feed", new RpcResponse.LinkPage(PAGE));
         file.addEach(
                 FORMAT,

@@ -4,6 +4,8 @@ import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
@@ -12,6 +14,7 @@ import io.trivet.core.link.PullCursor;
 import io.trivet.core.link.PullPage;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.sharing.SharedRow;
@@ -59,8 +62,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.DeclareLost(uuid(), listOf(3, this::uuid)),
                 () -> new RpcRequest.TakeLeadership(partition()),
                 () -> new RpcRequest.TransferLeadership(partition(), natural()),
-                () -> new RpcRequest.ListKeys(
-                        new LaneQuery(listOf(5, this::partition), bytes(), bytes(), natural(), random.nextBoolean())),
+                () -> new RpcRequest.ListKeys(laneQuery()),
+                () -> new RpcRequest.Mark(new SnapshotMark(laneQuery(), SnapshotMark.Step.HOLD)),
                 () -> new RpcRequest.GetStoredRow(partition(), bytes()),
                 () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
                 () -> new RpcRequest.PollChanges(poll()),
@@ -84,7 +87,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
                 () -> new RpcResponse.KeyPage(
-                        new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition))),
+                        new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
+                        random.nextBoolean()),
+                () -> new RpcResponse.Marked(new SnapshotMark.Answer(random.nextBoolean(), natural())),
                 () -> new RpcResponse.StoredRow(optional(this::row)),
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
                 () -> new RpcResponse.PolledChanges(changes()),
@@ -139,9 +144,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
     private BackupResponse backupResponse() {
         return new BackupResponse(
                 BackupResponse.Status.values()[random.nextInt(BackupResponse.Status.values().length)],
-                listOf(3, () -> ListedKey.of(Bytes.utf8(text()), row(), true)).stream()
-                        .flatMap(Optional::stream)
-                        .toList(),
+                listOf(3, this::listedKey),
                 listOf(3, () -> Bytes.utf8(text())),
                 random.nextBoolean() ? Map.of() : Map.of(bytes(), intent()));
     }
@@ -213,9 +216,17 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 .toList();
     }
 
+    private LaneQuery laneQuery() {
+        KeySpan span = random.nextBoolean()
+                ? KeySpan.of(bytes(), bytes())
+                : new KeySpan(bytes(), bytes(), bytes(), random.nextBoolean(), bytes(), bytes());
+        return new LaneQuery(listOf(5, this::partition), span, natural(), random.nextBoolean(), random.nextInt(2));
+    }
+
     private ListedKey listedKey() {
-        ListedKey.Payload payload =
-                random.nextBoolean() ? ListedKey.Payload.of(bytes(), bytes()) : ListedKey.Payload.NONE;
+        ListedKey.Payload payload = random.nextBoolean()
+                ? ListedKey.Payload.of(bytes(), new KeyClock(0, bytes()), true)
+                : ListedKey.Payload.NONE;
         return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), payload);
     }
 

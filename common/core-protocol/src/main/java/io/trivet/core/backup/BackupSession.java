@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.sharing.SitePlan;
@@ -102,7 +103,8 @@ final class BackupSession implements WriteObservers.Observer {
         outdated.onReceived(request.received());
         if (request.step() instanceof Step.Copy copy) {
             int limit = Math.max(1, Math.min(copy.limit(), MAX_PAGE_KEYS));
-            return storage.list(List.of(start.partition()), prefix, copy.after(), limit, BackupSettings.PAGE_BYTES)
+            KeySpan span = KeySpan.of(prefix, copy.after());
+            return storage.list(List.of(start.partition()), span, limit, BackupSettings.PAGE_BYTES)
                     .map(page -> new BackupResponse(status(page.hasMore()), page.items(), List.of()));
         }
         if (request.step() instanceof Step.TakeChanges take) {

@@ -48,6 +48,13 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(Arrays.copyOf(bytes, bytes.length + 1));
     }
 
+    /** Returns a bound above the keys of clients with this prefix. Keys are UTF-8, which never has the byte 0xFF. */
+    public Bytes prefixEnd() {
+        byte[] end = Arrays.copyOf(bytes, bytes.length + 1);
+        end[bytes.length] = (byte) 0xFF;
+        return new Bytes(end);
+    }
+
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -3,7 +3,7 @@ package io.trivet.core.data;
 import java.util.Optional;
 
 /**
- * One key of a listing. Deleted keys are not listed.
+ * One key or folder of a listing. Deleted keys are not listed.
  *
  * @param size the size of the value in bytes
  */
@@ -16,17 +16,19 @@ public record ListedKey(
         String contentType,
         int size,
         Payload payload) {
-    /**
-     * Both parts are empty unless the request included values.
-     *
-     * @param shared the {@link KeyClock#shared} bytes, which a backup needs
-     */
-    public record Payload(Optional<Bytes> value, Bytes shared) {
-        public static final Payload NONE = new Payload(Optional.empty(), Bytes.EMPTY);
+    /** The value and the clock's shared bytes are empty unless the request included values. */
+    public record Payload(Optional<Bytes> value, KeyClock clock) {
+        public static final Payload NONE = new Payload(Optional.empty(), KeyClock.NONE);
 
-        public static Payload of(Bytes value, Bytes shared) {
-            return new Payload(Optional.of(value), shared);
+        public static Payload of(Bytes value, KeyClock clock, boolean withValue) {
+            return withValue
+                    ? new Payload(Optional.of(value), clock)
+                    : new Payload(Optional.empty(), KeyClock.of(clock.fencingNumber()));
         }
+    }
+
+    public static ListedKey folder(Bytes name) {
+        return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Payload.NONE);
     }
 
     /** Returns empty for a tombstone. */
@@ -43,7 +45,7 @@ public record ListedKey(
                 state.writtenAt(),
                 content.mediaType(),
                 content.bytes().length(),
-                withValue ? Payload.of(content.bytes(), state.clock().shared()) : Payload.NONE));
+                Payload.of(content.bytes(), state.clock(), withValue)));
     }
 
     public Optional<Bytes> value() {
@@ -51,6 +53,20 @@ public record ListedKey(
     }
 
     public Bytes shared() {
-        return payload.shared;
+        return payload.clock.shared();
+    }
+
+    /** Returns 0 in a backup, and in the first cluster version. */
+    public long fencingNumber() {
+        return payload.clock.fencingNumber();
+    }
+
+    /** Returns the size of the key and its payload. */
+    public int bytes() {
+        return key.length() + shared().length() + (value().isPresent() ? size : 0);
+    }
+
+    public boolean isFolder() {
+        return version == 0;
     }
 }

@@ -1,7 +1,12 @@
 package io.trivet.core.listing;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeyHash;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.listing.SnapshotMark.Answer;
+import io.trivet.core.listing.SnapshotMark.Step;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.routing.UnavailableException;
 import io.vertx.core.Future;
@@ -10,7 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -23,11 +29,18 @@ public final class ClusterKeyListing implements KeyListing {
     /** Only a lost message needs a repeat, because the search notices a failed leader. */
     private static final long FIRST_REPEAT_MILLIS = 1_500;
 
+    private static final long MARK_DELAY_MILLIS = 2;
+    private static final long MAX_MARK_DELAY_MILLIS = 50;
+    private static final int SNAPSHOT_PAGE_KEYS = 2_000;
+
     private final ListingTransport transport;
     private final Scheduler scheduler;
     private final LeaderSearch search;
+    private final LongSupplier random;
 
-    public ClusterKeyListing(ListingTransport transport, Scheduler scheduler, LeaderSearch search) {
+    public ClusterKeyListing(
+            ListingTransport transport, Scheduler scheduler, LeaderSearch search, LongSupplier random) {
+        this.random = random;
         this.transport = transport;
         this.scheduler = scheduler;
         this.search = search;
@@ -39,40 +52,135 @@ public final class ClusterKeyListing implements KeyListing {
             return Future.failedFuture(UnavailableException.noClusterMap());
         }
         long deadline = scheduler.nowMillis() + query.timeoutMillis();
+        return query.snapshot()
+                ? Future.future(new SnapshotAttempt(query, deadline)::run)
+                : page(query, deadline, LaneQuery.NO_SNAPSHOT);
+    }
+
+    private Future<Page> page(Query query, long deadline, long snapshotId) {
         // Each lane is asked only for its likely share of the page. That falls short if the keys are spread unevenly.
-        int partitions = search.map().get().partitions().size();
-        return new PageRequest(query, deadline, some -> KeyHash.likelyShare(query.limit(), some, partitions))
-                .start(partitions)
-                .compose(merged -> merged.endsEarly()
-                        ? new PageRequest(query, deadline, some -> query.limit()).start(partitions)
+        // A folder may have keys in all lanes.
+        boolean inShares = query.span().delimiter().isEmpty();
+        return new PageRequest(query, deadline, snapshotId, inShares)
+                .start()
+                .compose(merged -> inShares && merged.endsEarly()
+                        ? new PageRequest(query, deadline, snapshotId, false).start()
                         : Future.succeededFuture(merged))
                 .map(PageMerger::page);
     }
 
+    private List<Integer> allPartitions() {
+        return IntStream.range(0, search.map().orElseThrow().partitions().size())
+                .boxed()
+                .toList();
+    }
+
+    private Map<Lane, List<Integer>> byLane(List<Integer> partitions) {
+        Map<Lane, List<Integer>> byLane = new LinkedHashMap<>();
+        for (int partition : partitions) {
+            int leader = search.leader(partition);
+            byLane.computeIfAbsent(new Lane(leader, transport.laneOf(leader, partition)), lane -> new ArrayList<>())
+                    .add(partition);
+        }
+        return byLane;
+    }
+
     private record Lane(int worker, String name) {}
+
+    /** Marks all lanes until none has changed between two rounds, and then lists the keys as of these marks. */
+    private final class SnapshotAttempt {
+        private final Query query;
+        private final long deadline;
+        private final long id = random.getAsLong() | 1;
+        private final Map<Lane, List<Integer>> lanes = byLane(allPartitions());
+
+        SnapshotAttempt(Query query, long deadline) {
+            this.query = query;
+            this.deadline = deadline;
+        }
+
+        void run(Promise<Page> done) {
+            PageMerger all = new PageMerger(query);
+            markAll(Step.MARK)
+                    .compose(first -> FutureSequence.repeat(
+                            Step.MARK, step -> markAll(step).compose(answers -> nextStep(step, answers))))
+                    .compose(unchanged -> FutureSequence.repeat(query.span(), rest -> addPage(rest, all)))
+                    .andThen(result -> markAll(Step.END))
+                    .onComplete(listed -> done.complete(all.page()), cause -> retry(done));
+        }
+
+        private void retry(Promise<Page> done) {
+            if (scheduler.nowMillis() + MAX_MARK_DELAY_MILLIS < deadline
+                    && allPartitions().stream().noneMatch(search::isUnavailable)) {
+                scheduler.schedule(RETRY_DELAY_MILLIS, () -> new SnapshotAttempt(query, deadline).run(done));
+            } else {
+                done.fail(new UnavailableException("No snapshot: a leader is not ready, or the keys are too busy."));
+            }
+        }
+
+        /** A hold helps only if all lanes take part. So it ends at once if one lane rests. */
+        private Future<Optional<Step>> nextStep(Step last, List<Answer> answers) {
+            if (answers.stream().allMatch(Answer::unchanged)) {
+                return Future.succeededFuture(Optional.empty());
+            }
+            long restMillis = answers.stream().mapToLong(Answer::restMillis).reduce(0, Math::max);
+            long delayMillis = last == Step.HOLD ? MARK_DELAY_MILLIS : Math.min(restMillis, MAX_MARK_DELAY_MILLIS);
+            return scheduler.nowMillis() + delayMillis >= deadline
+                    ? Future.failedFuture("the keys keep changing")
+                    : scheduler.delay(delayMillis).map(Optional.of(restMillis == 0 ? Step.HOLD : Step.MARK));
+        }
+
+        private Future<List<Answer>> markAll(Step step) {
+            long millisLeft = step == Step.END ? FIRST_REPEAT_MILLIS : Math.max(1, deadline - scheduler.nowMillis());
+            List<Future<Answer>> answers = new ArrayList<>();
+            lanes.forEach((lane, partitions) -> {
+                SnapshotMark mark =
+                        new SnapshotMark(new LaneQuery(partitions, query.span(), 0, query.values(), id), step);
+                Future<Answer> sent = transport.mark(lane.worker, mark, Math.min(FIRST_REPEAT_MILLIS, millisLeft));
+                answers.add(
+                        search.whileLeading(lane.worker, partitions, sent).onFailure(cause -> search.find(partitions)));
+            });
+            return Future.all(answers).map(done -> done.list());
+        }
+
+        private Future<Optional<KeySpan>> addPage(KeySpan rest, PageMerger all) {
+            int limit = Math.min(query.limit(), SNAPSHOT_PAGE_KEYS);
+            Query next = new Query(rest, limit, query.values(), query.bytes(), true, query.timeoutMillis());
+            return page(next, deadline, id).map(page -> {
+                all.add(new LanePage(page.items(), false, List.of()));
+                List<ListedKey> items = page.items();
+                return page.more() && !all.page().more()
+                        ? Optional.of(
+                                rest.afterEntry(items.get(items.size() - 1).key()))
+                        : Optional.empty();
+            });
+        }
+    }
 
     /** The state of one page across its retries. */
     private final class PageRequest {
         private final Query query;
         private final long deadline;
         private final PageMerger merger;
-        private final IntUnaryOperator limitForPartitions;
+        private final long snapshotId;
+        private final boolean inShares;
+        private final List<Integer> all = allPartitions();
         private final Promise<PageMerger> done = Promise.promise();
-        private int missing;
+        private int missing = all.size();
 
-        PageRequest(Query query, long deadline, IntUnaryOperator limitForPartitions) {
-            this.limitForPartitions = limitForPartitions;
+        PageRequest(Query query, long deadline, long snapshotId, boolean inShares) {
+            this.snapshotId = snapshotId;
+            this.inShares = inShares;
             this.query = query;
             this.deadline = deadline;
             this.merger = new PageMerger(query);
         }
 
-        Future<PageMerger> start(int partitions) {
-            missing = partitions;
+        Future<PageMerger> start() {
             Scheduler.Cancellable timer = scheduler.schedule(
                     millisLeft(),
                     () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."));
-            fetch(IntStream.range(0, partitions).boxed().toList());
+            fetch(all);
             return done.future().onComplete(result -> timer.cancel());
         }
 
@@ -80,21 +188,14 @@ public final class ClusterKeyListing implements KeyListing {
             if (partitions.stream().anyMatch(search::isUnavailable)) {
                 fail("Cannot list keys: most replicas of a partition are down.");
             }
-            if (done.future().isComplete()) {
-                return;
+            if (!done.future().isComplete()) {
+                byLane(partitions).forEach((lane, some) -> fetch(lane.worker, some));
             }
-            Map<Lane, List<Integer>> byLane = new LinkedHashMap<>();
-            for (int partition : partitions) {
-                int leader = search.leader(partition);
-                byLane.computeIfAbsent(new Lane(leader, transport.laneOf(leader, partition)), lane -> new ArrayList<>())
-                        .add(partition);
-            }
-            byLane.forEach((lane, some) -> fetch(lane.worker, some));
         }
 
         private void fetch(int worker, List<Integer> partitions) {
-            int limit = limitForPartitions.applyAsInt(partitions.size());
-            LaneQuery asked = new LaneQuery(partitions, query.prefix(), query.after(), limit, query.values());
+            int limit = inShares ? KeyHash.likelyShare(query.limit(), partitions.size(), all.size()) : query.limit();
+            LaneQuery asked = new LaneQuery(partitions, query.span(), limit, query.values(), snapshotId);
             Promise<LanePage> response = Promise.promise();
             send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
             search.whileLeading(worker, partitions, response.future())
@@ -128,7 +229,9 @@ public final class ClusterKeyListing implements KeyListing {
         }
 
         private void retry(List<Integer> partitions) {
-            if (!done.future().isComplete()) {
+            if (query.snapshot()) {
+                fail("A lane may have lost its mark.");
+            } else if (!done.future().isComplete()) {
                 Future.join(search.find(partitions), scheduler.delay(RETRY_DELAY_MILLIS))
                         .onComplete(found -> fetch(partitions));
             }

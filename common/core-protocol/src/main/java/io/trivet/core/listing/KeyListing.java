@@ -1,6 +1,6 @@
 package io.trivet.core.listing;
 
-import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.routing.UnavailableException;
 import io.vertx.core.Future;
@@ -10,7 +10,7 @@ import java.util.List;
 @FunctionalInterface
 public interface KeyListing {
     /**
-     * Returns the next matching keys in byte order, without deleted or expired keys. A page never skips a key. It may
+     * Returns the next matching keys in order, without deleted or expired keys. A page never skips a key. It may
      * be shorter than the limit, but an empty page must not set {@code more}, or clients would loop. Fails with {@link
      * UnavailableException} if a partition cannot be listed in time.
      */
@@ -19,14 +19,14 @@ public interface KeyListing {
     /**
      * Selects one page.
      *
-     * @param after the last key of the previous page, or empty for the first page
      * @param values whether to include values
      * @param bytes the approximate size limit of the page
+     * @param snapshot whether the page shows one moment. It then sets {@code more} only if the keys exceed a limit.
      */
-    record Query(Bytes prefix, Bytes after, int limit, boolean values, int bytes, long timeoutMillis) {}
+    record Query(KeySpan span, int limit, boolean values, int bytes, boolean snapshot, long timeoutMillis) {}
 
     /**
-     * Keys in byte order.
+     * Keys and folders in the span's order.
      *
      * @param more whether further keys may follow
      */

@@ -8,14 +8,16 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
-import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -40,46 +42,112 @@ public final class LaneKeyListing {
     /** Keeps the response small enough for an ordinary RPC message. A page may exceed this by one value. */
     private static final int MAX_BYTES = 512 << 10;
 
+    /** Each large folder takes one query. */
+    private static final int MAX_QUERIES = 100;
+
+    /** A query for folders reads this many keys for each entry that the previous query has found. */
+    private static final int KEYS_PER_ENTRY = 4;
+
+    private final LaneSnapshots snapshots;
     private final Supplier<Optional<LaneReplicas>> replicas;
     private final Scheduler scheduler;
 
     /** @param replicas returns empty while the lane has none */
     public LaneKeyListing(Supplier<Optional<LaneReplicas>> replicas, Scheduler scheduler) {
+        this.snapshots = new LaneSnapshots(scheduler);
         this.replicas = replicas;
         this.scheduler = scheduler;
     }
 
     /** Lists the requested partitions that have a verified leader in this lane. The response names the others. */
     public Future<LanePage> list(LaneQuery request) {
-        Map<Integer, Leader> leaders = new TreeMap<>();
-        List<Integer> skippedPartitions = new ArrayList<>();
-        for (int partition : request.partitions()) {
-            verifiedLeader(partition)
-                    .ifPresentOrElse(leader -> leaders.put(partition, leader), () -> skippedPartitions.add(partition));
-        }
+        snapshots.release(request.snapshotId());
+        Map<Integer, Leader> leaders = verifiedLeaders(request);
+        List<Integer> skipped = new ArrayList<>(request.partitions());
+        skipped.removeAll(leaders.keySet());
         if (leaders.isEmpty()) {
-            return Future.succeededFuture(new LanePage(List.of(), false, skippedPartitions));
+            return Future.succeededFuture(new LanePage(List.of(), false, skipped));
         }
-        return list(replicas.get().orElseThrow(), leaders, request, request.after())
-                .map(page -> new LanePage(page.items(), page.hasMore(), skippedPartitions));
+        List<Ballot> ballots = ballots(leaders.values());
+        int limit = request.span().delimiter().isEmpty() ? request.limit() : KEYS_PER_ENTRY * KEYS_PER_ENTRY;
+        Map<Bytes, Optional<ListedKey>> replaced =
+                snapshots.replacedKeys(request).orElse(Map.of());
+        return new Scan(replicas.get().orElseThrow(), leaders, request, replaced, scheduler)
+                .list(request.span(), limit, new LinkedHashSet<>(), 1)
+                .compose(page -> confirmLeaderships(leaders.values(), ballots).map(page))
+                .compose(page -> request.snapshotId() == LaneQuery.NO_SNAPSHOT
+                                || snapshots.replacedKeys(request).isPresent()
+                        ? Future.succeededFuture(new LanePage(page.items(), page.hasMore(), skipped))
+                        : Future.failedFuture("the snapshot's mark is lost"));
     }
 
-    private Future<ListPage> list(LaneReplicas lane, Map<Integer, Leader> leaders, LaneQuery request, Bytes after) {
-        // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after the
-        // query may be there with a row that is never chosen.
-        NavigableSet<Bytes> dirty = dirtyKeys(leaders.values(), request.prefix(), after);
-        List<Ballot> ballots = ballots(leaders.values());
-        int valueBytes = request.includeValues() ? MAX_BYTES : 0;
-        return lane.storage()
-                .list(List.copyOf(leaders.keySet()), request.prefix(), after, request.limit(), valueBytes)
-                .compose(stored -> confirmLeaderships(leaders.values(), ballots).map(stored))
-                .compose(stored -> {
-                    dirty.addAll(dirtyKeys(leaders.values(), request.prefix(), after));
-                    return correct(stored, dirty, scheduler.wallClockMillis(), key -> read(lane, leaders, key, request))
-                            .compose(page -> page.items().isEmpty() && page.hasMore()
-                                    ? list(lane, leaders, request, lastKey(stored))
-                                    : Future.succeededFuture(page));
-                });
+    /** Fails unless each partition has a verified leader in this lane, because only such a leader knows all intents. */
+    public Future<SnapshotMark.Answer> mark(SnapshotMark mark) {
+        if (mark.step() == SnapshotMark.Step.END) {
+            snapshots.drop(mark.query().snapshotId());
+            snapshots.release(mark.query().snapshotId());
+            return Future.succeededFuture(new SnapshotMark.Answer(false, 0));
+        }
+        Map<Integer, Leader> leaders = verifiedLeaders(mark.query());
+        Optional<ClusterMap> map = replicas.get().flatMap(LaneReplicas::map);
+        return map.isEmpty()
+                        || leaders.isEmpty()
+                        || leaders.size() < mark.query().partitions().size()
+                ? Future.failedFuture("the lane lacks the cluster map or a verified leader")
+                : Future.succeededFuture(snapshots.mark(mark, map.get(), leaders));
+    }
+
+    /** @param replaced overrides the present state of keys in a snapshot (N3). It grows during the scan. */
+    private record Scan(
+            LaneReplicas lane,
+            Map<Integer, Leader> leaders,
+            LaneQuery request,
+            Map<Bytes, Optional<ListedKey>> replaced,
+            Scheduler scheduler) {
+        Future<ListPage> list(KeySpan span, int limit, Set<ListedKey> entries, int queries) {
+            // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after
+            // the query may be there with a row that is never chosen.
+            NavigableSet<Bytes> dirty = dirtyKeys(span);
+            Future<ListPage> query = lane.storage()
+                    .list(List.copyOf(leaders.keySet()), span, limit, request.includeValues() ? MAX_BYTES : 0);
+            return query.compose(stored -> {
+                        dirty.addAll(dirtyKeys(span));
+                        replaced.keySet().stream().filter(span::contains).forEach(dirty::add);
+                        return correct(stored, dirty, scheduler.wallClockMillis(), this::read);
+                    })
+                    .compose(page -> {
+                        if (page.items().isEmpty() && page.hasMore()) {
+                            return list(span.afterKey(lastKey(query.result())), request.limit(), entries, queries + 1);
+                        } else if (span.delimiter().isEmpty()) {
+                            return Future.succeededFuture(page);
+                        }
+                        int before = entries.size();
+                        page.items().stream().map(span::entryOf).forEach(entries::add);
+                        int next = Math.min(KEYS_PER_ENTRY * (entries.size() - before), request.limit() - before);
+                        ListPage all = toPage(List.copyOf(entries), entries.size() >= request.limit());
+                        return page.hasMore() && !all.hasMore() && queries < MAX_QUERIES
+                                ? list(span.afterEntry(lastKey(page)), next, entries, queries + 1)
+                                : Future.succeededFuture(toPage(List.copyOf(entries), page.hasMore()));
+                    });
+        }
+
+        private NavigableSet<Bytes> dirtyKeys(KeySpan span) {
+            return leaders.values().stream()
+                    .flatMap(leader -> leader.cache().dirtyKeys().stream())
+                    .filter(span::contains)
+                    .collect(Collectors.toCollection(() -> new TreeSet<>(span.order())));
+        }
+
+        private Future<Optional<ListedKey>> read(Bytes key) {
+            if (replaced.containsKey(key)) {
+                return Future.succeededFuture(replaced.get(key));
+            }
+            return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
+                    .execute(key, new Operation.Action.Get(), scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
+                    .compose(LaneKeyListing::rowOf)
+                    .map(found -> found.flatMap(row -> ListedKey.of(key, row, request.includeValues())))
+                    .map(present -> replaced.getOrDefault(key, present));
+        }
     }
 
     /** Confirms that no other leader can have written to these partitions during the query. */
@@ -101,19 +169,19 @@ public final class LaneKeyListing {
         return stored.items().get(stored.items().size() - 1).key();
     }
 
-    private Optional<Leader> verifiedLeader(int partition) {
-        return replicas.get().flatMap(lane -> lane.activeLeader(partition)).filter(LaneKeyListing::isVerified);
+    private Map<Integer, Leader> verifiedLeaders(LaneQuery request) {
+        Map<Integer, Leader> leaders = new TreeMap<>();
+        for (int partition : request.partitions()) {
+            replicas.get()
+                    .flatMap(lane -> lane.activeLeader(partition))
+                    .filter(LaneKeyListing::isVerified)
+                    .ifPresent(leader -> leaders.put(partition, leader));
+        }
+        return leaders;
     }
 
     private static boolean isVerified(Leader leader) {
         return leader.leadership().isLeading() && leader.leadership().isVerified();
-    }
-
-    private static NavigableSet<Bytes> dirtyKeys(Collection<Leader> leaders, Bytes prefix, Bytes after) {
-        return leaders.stream()
-                .flatMap(leader -> leader.cache().dirtyKeys().stream())
-                .filter(key -> key.compareTo(after) > 0 && !SitePlan.isInternal(key) && key.startsWith(prefix))
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Reads the dirty and expired keys again. Fails if any read fails, because a listing must not have gaps. */
@@ -136,26 +204,16 @@ public final class LaneKeyListing {
                         key -> reader.apply(key)
                                 .onSuccess(item -> item.ifPresent(items::add))
                                 .mapEmpty())
+                .andThen(read -> items.sort(Comparator.comparing(ListedKey::key, dirty.comparator())))
                 .map(read -> toPage(items, stored.hasMore()));
     }
 
     private static ListPage toPage(List<ListedKey> items, boolean hasMore) {
-        items.sort(Comparator.comparing(ListedKey::key));
         int count = 0;
         for (long bytes = 0; count < items.size() && bytes < MAX_BYTES; count++) {
-            ListedKey item = items.get(count);
-            bytes += item.key().length()
-                    + (item.value().isPresent() ? item.size() + item.shared().length() : 0);
+            bytes += items.get(count).bytes();
         }
         return new ListPage(items.subList(0, count), hasMore || count < items.size());
-    }
-
-    private Future<Optional<ListedKey>> read(
-            LaneReplicas lane, Map<Integer, Leader> leaders, Bytes key, LaneQuery request) {
-        return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
-                .execute(key, new Operation.Action.Get(), scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
-                .compose(LaneKeyListing::rowOf)
-                .map(found -> found.flatMap(row -> ListedKey.of(key, row, request.includeValues())));
     }
 
     private static Future<Optional<Row>> rowOf(OperationOutcome outcome) {

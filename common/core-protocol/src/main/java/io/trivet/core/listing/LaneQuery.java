@@ -1,7 +1,14 @@
 package io.trivet.core.listing;
 
-import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import java.util.List;
 
 /** Asks a lane for a page of keys in these partitions. Only leaders that have verified their stored rows answer. */
-public record LaneQuery(List<Integer> partitions, Bytes prefix, Bytes after, int limit, boolean includeValues) {}
+public record LaneQuery(List<Integer> partitions, KeySpan span, int limit, boolean includeValues, long snapshotId) {
+    public static final long NO_SNAPSHOT = 0;
+
+    /** Whether the first cluster version can send this query. */
+    public boolean isPlain() {
+        return span.isPlain() && snapshotId == NO_SNAPSHOT;
+    }
+}

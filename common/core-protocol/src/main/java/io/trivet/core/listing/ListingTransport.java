@@ -9,4 +9,6 @@ public interface ListingTransport {
 
     /** Asks the lane that has the query's partitions. Fails if no response arrives within the timeout. */
     Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis);
+
+    Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis);
 }

@@ -3,10 +3,10 @@ package io.trivet.core.listing;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.KeyListing.Query;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Merges the key pages of several lanes into one sorted page. The result ends no later than any truncated page, because
@@ -17,37 +17,38 @@ public final class PageMerger {
     private static final int LARGE_PAGE_BYTES = 256 << 10;
 
     private final Query query;
-    private final List<ListedKey> items = new ArrayList<>();
+    private final NavigableMap<Bytes, ListedKey> items;
     private long bytes;
     private Optional<Bytes> lastCompleteKey = Optional.empty();
 
     public PageMerger(Query query) {
         this.query = query;
+        this.items = new TreeMap<>(query.span().order());
     }
 
     public void add(LanePage listed) {
-        items.addAll(listed.items());
-        // This sort merges the two sorted runs in one pass.
-        items.sort(Comparator.comparing(ListedKey::key));
+        // Several lanes may list the same folder.
+        listed.items().forEach(item -> items.put(item.key(), item));
         if (listed.hasMore() && !listed.items().isEmpty()) {
             Bytes last = listed.items().get(listed.items().size() - 1).key();
-            lastCompleteKey = Optional.of(
-                    lastCompleteKey.filter(known -> known.compareTo(last) < 0).orElse(last));
+            lastCompleteKey = Optional.of(lastCompleteKey
+                    .filter(known -> items.comparator().compare(known, last) < 0)
+                    .orElse(last));
         }
         dropBeyondPage();
     }
 
     /** Keeps one page in memory, not one for each lane of the cluster. */
     private void dropBeyondPage() {
-        lastCompleteKey.ifPresent(last -> items.removeIf(item -> item.key().compareTo(last) > 0));
+        lastCompleteKey.ifPresent(last -> items.tailMap(last, false).clear());
         bytes = 0;
-        for (int count = 0; count < items.size(); count++) {
-            bytes += items.get(count).key().length()
-                    + items.get(count).shared().length()
-                    + (query.values() ? items.get(count).size() : 0);
-            if (count > 0 && (count >= query.limit() || bytes > query.bytes())) {
-                lastCompleteKey = Optional.of(items.get(count - 1).key());
-                items.subList(count, items.size()).clear();
+        int count = 0;
+        for (ListedKey item : items.values()) {
+            bytes += item.key().length() + item.shared().length() + (query.values() ? item.size() : 0);
+            if (++count > query.limit() || count > 1 && bytes > query.bytes()) {
+                lastCompleteKey = Optional.of(items.lowerKey(item.key()));
+                items.tailMap(item.key(), true).clear();
+                return;
             }
         }
     }
@@ -60,6 +61,6 @@ public final class PageMerger {
     }
 
     public KeyListing.Page page() {
-        return new KeyListing.Page(items, lastCompleteKey.isPresent());
+        return new KeyListing.Page(List.copyOf(items.values()), lastCompleteKey.isPresent());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
@@ -30,7 +31,7 @@ final class LaneKeyListingTest {
                 0,
                 "text/plain",
                 value.length(),
-                ListedKey.Payload.of(Bytes.utf8(value), Bytes.EMPTY));
+                ListedKey.Payload.of(Bytes.utf8(value), KeyClock.NONE, true));
     }
 
     private static ListedKey item(String key, String value) {
@@ -38,7 +39,7 @@ final class LaneKeyListingTest {
     }
 
     private static NavigableSet<Bytes> keys(String... keys) {
-        return Stream.of(keys).map(Bytes::utf8).collect(Collectors.toCollection(TreeSet::new));
+        return Stream.of(keys).map(Bytes::utf8).collect(Collectors.toCollection(() -> new TreeSet<>(Bytes::compareTo)));
     }
 
     private static ListPage page(boolean hasMore, ListedKey... items) {

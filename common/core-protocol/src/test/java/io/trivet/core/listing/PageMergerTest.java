@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
@@ -17,7 +19,7 @@ final class PageMergerTest {
     private static final int PLENTY = 1 << 20;
 
     private static Query query(int limit, boolean values, int bytes) {
-        return new Query(Bytes.EMPTY, Bytes.EMPTY, limit, values, bytes, 1_000);
+        return new Query(KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), limit, values, bytes, false, 1_000);
     }
 
     private static LanePage listed(boolean more, String... keys) {
@@ -25,7 +27,7 @@ final class PageMergerTest {
     }
 
     private static ListedKey item(String key) {
-        ListedKey.Payload value = ListedKey.Payload.of(Bytes.utf8("ten bytes."), Bytes.EMPTY);
+        ListedKey.Payload value = ListedKey.Payload.of(Bytes.utf8("ten bytes."), KeyClock.NONE, true);
         return new ListedKey(Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value);
     }
 

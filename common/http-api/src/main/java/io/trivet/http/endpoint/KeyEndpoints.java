@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
@@ -25,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,8 @@ import java.util.function.Function;
 /** Reads, writes and lists keys at {@code /v1/kv}, where values are raw bytes. */
 public final class KeyEndpoints {
     private static final int MAX_LIST_KEYS = 1_000;
+    private static final Set<String> SNAPSHOT_PARAMETERS =
+            Set.of("prefix", "start", "end", "reverse", "delimiter", "values", "consistency", "timeout");
 
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
@@ -144,27 +148,43 @@ public final class KeyEndpoints {
         return RequestFieldParser.integer(name, text, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** Lists keys in byte order. The list is not a snapshot, not even within a page. */
     public Future<ApiResponse> list(ApiRequest request) {
-        Bytes prefix = Bytes.utf8(request.query().get("prefix").orElse(""));
+        KeySpan span = ListParameters.span(request.query());
         ListParameters asked = ListParameters.of(request.query(), 100, MAX_LIST_KEYS);
         boolean onlyConflicts = ListParameters.flag(request.query(), "conflicts");
+        String consistency = request.query().get("consistency").orElse("linearizable");
+        if (consistency.equals("snapshot")) {
+            request.query().allowOnly(SNAPSHOT_PARAMETERS);
+            return service.snapshot(request.caller(), span, asked.values(), service.timeoutMillis(request))
+                    .map(items -> toResponse(items, Optional.empty(), asked.values()));
+        } else if (!consistency.equals("linearizable")) {
+            throw malformed("The 'consistency' of a list must be linearizable or snapshot.");
+        } else if (onlyConflicts && !span.delimiter().isEmpty()) {
+            throw malformed("A search for conflicts cannot have a 'delimiter'.");
+        }
         // Workers send the versions only with the values. One request searches one page, which bounds its cost.
         ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
         long now = service.wallClock();
-        return service.list(request.caller(), prefix, searched, service.timeoutMillis(request))
+        return service.list(request.caller(), span, searched, service.timeoutMillis(request))
                 .map(page -> onlyConflicts
                         ? page.filter(item -> SharedKeyRules.conflicts(item.shared(), now) > 0, asked.limit())
                         : page)
-                .map(page -> {
-                    JsonArray keys = new JsonArray();
-                    page.items()
-                            .forEach(item -> keys.add(
-                                    toJson(item, asked.values(), SharedKeyRules.conflicts(item.shared(), now))));
-                    JsonObject json = new JsonObject().put("keys", keys);
-                    page.next().ifPresent(token -> json.put("next", token));
-                    return ApiResponse.json(200, json);
-                });
+                .map(page -> toResponse(page.items(), page.next(), asked.values()));
+    }
+
+    private ApiResponse toResponse(List<ListedKey> items, Optional<String> next, boolean withValues) {
+        JsonArray keys = new JsonArray();
+        JsonArray folders = new JsonArray();
+        for (ListedKey item : items) {
+            if (item.isFolder()) {
+                folders.add(item.key().text());
+            } else {
+                keys.add(toJson(item, withValues, SharedKeyRules.conflicts(item.shared(), service.wallClock())));
+            }
+        }
+        JsonObject json = new JsonObject().put("keys", keys);
+        next.ifPresent(token -> json.put("next", token));
+        return ApiResponse.json(200, folders.isEmpty() ? json : json.put("folders", folders));
     }
 
     private static JsonObject toJson(ListedKey item, boolean withValue, long conflicts) {
@@ -177,6 +197,9 @@ public final class KeyEndpoints {
                 .put("modified_at", instant(item.writtenAt()));
         if (item.expiresAt() != KeyState.NEVER) {
             json.put("expires_at", instant(item.expiresAt()));
+        }
+        if (item.fencingNumber() > 0) {
+            json.put("fencing_number", item.fencingNumber());
         }
         if (conflicts > 0) {
             json.put("conflicts", conflicts);

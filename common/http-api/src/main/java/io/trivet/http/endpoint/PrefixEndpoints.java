@@ -3,6 +3,7 @@ package io.trivet.http.endpoint;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
@@ -44,8 +45,7 @@ public final class PrefixEndpoints {
     }
 
     public Future<ApiResponse> count(ApiRequest request) {
-        Walk walk = new Walk(request, Bytes.utf8(request.query().get("prefix").orElse("")), Long.MAX_VALUE);
-        return walk.run("count", item -> Future.succeededFuture(true));
+        return new Walk(request, Long.MAX_VALUE).run("count", item -> Future.succeededFuture(true));
     }
 
     public Future<ApiResponse> delete(ApiRequest request) {
@@ -57,7 +57,7 @@ public final class PrefixEndpoints {
                         ProblemType.MALFORMED_PARAMETER,
                         "'prefix' is required, and must not be empty. Nothing was changed.")));
         request.caller().require(prefix, new Action.Delete());
-        Walk walk = new Walk(request, prefix, MAX_DELETED_KEYS);
+        Walk walk = new Walk(request, MAX_DELETED_KEYS);
         return service.calls()
                 .withOperations(
                         request.caller(),
@@ -87,7 +87,7 @@ public final class PrefixEndpoints {
     /** The progress of one request. */
     private final class Walk {
         private final ApiRequest request;
-        private final Bytes prefix;
+        private final KeySpan span;
         private final long maxKeys;
         private final long deadline;
         private final long halfTime;
@@ -98,9 +98,9 @@ public final class PrefixEndpoints {
         private long counted;
         private boolean mayHaveDeleted;
 
-        Walk(ApiRequest request, Bytes prefix, long maxKeys) {
+        Walk(ApiRequest request, long maxKeys) {
             this.request = request;
-            this.prefix = prefix;
+            this.span = ListParameters.span(request.query());
             this.maxKeys = maxKeys;
             this.lastKey =
                     ListParameters.of(request.query(), PAGE_KEYS, PAGE_KEYS).after();
@@ -141,7 +141,7 @@ public final class PrefixEndpoints {
                         ProblemType.UNAVAILABLE, "The request ran out of time. Nothing was changed. Retry it."));
             }
             if (listed.isEmpty()) {
-                return service.list(request.caller(), prefix, new ListParameters(lastKey, PAGE_KEYS, false), millisLeft)
+                return service.list(request.caller(), span, new ListParameters(lastKey, PAGE_KEYS, false), millisLeft)
                         .map(page -> {
                             listed.addAll(page.items());
                             hasMorePages = page.next().isPresent();

@@ -2,6 +2,7 @@ package io.trivet.http.lock;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
@@ -111,7 +112,8 @@ public final class LockEndpoints {
         // The JSON of a whole page of large locks would block the event loop.
         int pageBytes =
                 Math.min(LockCodec.MAX_BYTES / 2, service.settings().sizes().page());
-        return service.list(request.caller(), Bytes.utf8(prefix), withValues, pageBytes, service.timeoutMillis(request))
+        KeySpan span = KeySpan.of(Bytes.utf8(prefix), Bytes.EMPTY);
+        return service.list(request.caller(), span, withValues, pageBytes, service.timeoutMillis(request))
                 .map(found -> {
                     JsonArray locks = new JsonArray();
                     long now = service.wallClock();

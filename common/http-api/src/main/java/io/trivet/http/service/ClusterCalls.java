@@ -2,8 +2,10 @@ package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Decision;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
@@ -19,6 +21,7 @@ import io.trivet.http.server.RequestQueue;
 import io.trivet.http.server.RequestQueue.Turn;
 import io.trivet.http.server.RequestQueue.Work;
 import io.vertx.core.Future;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -199,9 +202,12 @@ public final class ClusterCalls {
         }
     }
 
+    static int pageBytes(ListParameters page) {
+        return page.values() ? WorkerStorageClient.MAX_PAGE_BYTES : page.limit() * BYTES_PER_LISTED_KEY;
+    }
+
     /** @param call receives the remaining time in milliseconds */
-    Future<Page> page(Caller caller, ListParameters page, long timeoutMillis, LongFunction<Future<Page>> call) {
-        int bytes = page.values() ? WorkerStorageClient.MAX_PAGE_BYTES : page.limit() * BYTES_PER_LISTED_KEY;
+    Future<Page> page(Caller caller, int bytes, long timeoutMillis, LongFunction<Future<Page>> call) {
         // A page needs its memory only for a moment, and is often smaller.
         Work work = new Work(Work.Kind.PAGE, OPERATIONS_PER_PAGE, bytes / 2, 0);
         return transfer(caller, work, bytes, scheduler.nowMillis() + timeoutMillis, turn -> {
@@ -209,6 +215,19 @@ public final class ClusterCalls {
             return call.apply(turn.millisLeft())
                     .onSuccess(listed -> turn.recordLatency(SEVERAL_LEADERS, loadMillis(start, 0), work.operations()));
         });
+    }
+
+    /** Most snapshots are small, so the first attempt reserves only the memory of a page. */
+    Future<Page> snapshot(Caller caller, KeySpan span, boolean values, int maxKeys, int maxBytes, long timeoutMillis) {
+        long deadline = scheduler.nowMillis() + timeoutMillis;
+        BiFunction<Integer, Integer, Future<Page>> attempt = (keys, bytes) -> page(
+                caller,
+                bytes,
+                deadline - scheduler.nowMillis(),
+                left -> backend.listing().page(new KeyListing.Query(span, keys, values, bytes, true, left)));
+        int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
+        return attempt.apply(1 + smallBytes / BYTES_PER_LISTED_KEY, smallBytes)
+                .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));
     }
 
     private <T> Future<T> transfer(

@@ -2,13 +2,17 @@ package io.trivet.http.service;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ApiRequest;
@@ -19,6 +23,7 @@ import io.trivet.http.server.RequestAudit;
 import io.trivet.http.service.ListParameters.ResultPage;
 import io.trivet.http.service.ReadResponse.Consistency;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -27,6 +32,8 @@ import java.util.function.BiFunction;
  * becomes a {@link ProblemException}, including a missing key. Every access first checks the {@link Caller}.
  */
 public final class KeyValueService {
+    private static final int MAX_SNAPSHOT_KEYS = 10_000;
+
     private final Backend backend;
     private final ClusterCalls calls;
     private final BiFunction<Caller, GatewayRequest, Future<GatewayResult>> operations;
@@ -50,8 +57,7 @@ public final class KeyValueService {
         this.settings = settings;
         this.names = new ClusterLookup(backend.cluster());
         this.outcomes = new OutcomeMapper(names);
-        this.storage =
-                new WorkerStorageReader(backend, calls, names, settings.sizes().page());
+        this.storage = new WorkerStorageReader(backend, calls, names);
     }
 
     /**
@@ -178,19 +184,43 @@ public final class KeyValueService {
                 .orElse(absent);
     }
 
-    public Future<ResultPage> list(Caller caller, Bytes prefix, ListParameters parameters, long timeoutMillis) {
-        return list(caller, prefix, parameters, settings.sizes().page(), timeoutMillis);
+    public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters parameters, long timeoutMillis) {
+        return list(caller, span, parameters, settings.sizes().page(), timeoutMillis);
     }
 
-    public Future<ResultPage> list(
-            Caller caller, Bytes prefix, ListParameters parameters, int pageBytes, long timeoutMillis) {
-        caller.requireList(prefix);
+    public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters page, int bytes, long timeoutMillis) {
+        requireList(caller, span, !span.isPlain());
+        KeySpan rest = span.afterEntry(page.after());
         return calls.page(
                         caller,
-                        parameters,
+                        ClusterCalls.pageBytes(page),
                         timeoutMillis,
-                        left -> backend.listing().page(parameters.query(prefix, pageBytes, left)))
-                .map(page -> ResultPage.of(page, pageBytes))
+                        left -> backend.listing()
+                                .page(new Query(rest, page.limit(), page.values(), bytes, false, left)))
+                .map(ResultPage::of)
                 .recover(OutcomeMapper::mapUnavailable);
+    }
+
+    /** Returns all keys and folders of the span, as they were at one moment during this call. */
+    public Future<List<ListedKey>> snapshot(Caller caller, KeySpan span, boolean values, long timeoutMillis) {
+        requireList(caller, span, true);
+        int maxBytes = settings.sizes().batch();
+        return calls.snapshot(caller, span, values, MAX_SNAPSHOT_KEYS, maxBytes, timeoutMillis)
+                .recover(OutcomeMapper::mapUnavailable)
+                .compose(page -> page.more()
+                        ? Future.failedFuture(new ProblemException(
+                                ProblemType.CONTENT_TOO_LARGE,
+                                "A snapshot is limited to " + MAX_SNAPSHOT_KEYS + " keys and " + maxBytes
+                                        + " bytes. Select fewer keys, list them in pages, or take a backup."))
+                        : Future.succeededFuture(page.items()));
+    }
+
+    private void requireList(Caller caller, KeySpan span, boolean extended) {
+        caller.requireList(span.prefix());
+        if (extended && ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
+            throw new ProblemException(
+                    ProblemType.UPGRADE_NOT_FINALIZED,
+                    "Snapshots, ranges and folders need 'trivet upgrade finalize'. Nothing was changed.");
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.http.server.ProblemException;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -29,8 +31,13 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                 flag(query, "values"));
     }
 
-    KeyListing.Query query(Bytes prefix, int bytes, long timeoutMillis) {
-        return new KeyListing.Query(prefix, after, limit, values, bytes, timeoutMillis);
+    public static KeySpan span(QueryParameters query) {
+        // An unset variable in a script must not widen a deletion, so a bound must be a key.
+        Function<String, Bytes> key =
+                name -> query.get(name).map(RequestFieldParser::key).orElse(Bytes.EMPTY);
+        Bytes prefix = Bytes.utf8(query.get("prefix").orElse(""));
+        boolean reverse = flag(query, "reverse");
+        return new KeySpan(prefix, key.apply("start"), key.apply("end"), reverse, key.apply("delimiter"), Bytes.EMPTY);
     }
 
     public static String encodeToken(Bytes lastKey) {
@@ -74,14 +81,9 @@ public record ListParameters(Bytes after, int limit, boolean values) {
      * @param next the token to send as {@code after}; empty on the last page
      */
     public record ResultPage(List<ListedKey> items, Optional<String> next) {
-        static ResultPage of(KeyListing.Page page, int maxBytes) {
-            List<ListedKey> items = truncate(maxBytes, page.items());
-            boolean more = page.more() || items.size() < page.items().size();
-            if (!more || items.isEmpty()) {
-                return new ResultPage(items, Optional.empty());
-            }
-            ListedKey last = items.get(items.size() - 1);
-            return new ResultPage(items, Optional.of(encodeToken(last.key())));
+        static ResultPage of(KeyListing.Page page) {
+            Optional<ListedKey> last = page.items().stream().reduce((earlier, later) -> later);
+            return new ResultPage(page.items(), last.filter(any -> page.more()).map(item -> encodeToken(item.key())));
         }
 
         /** Keeps the first matching items. The result may be empty, and still have a next page. */
@@ -94,19 +96,6 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                             kept.subList(0, limit),
                             Optional.of(encodeToken(kept.get(limit - 1).key())));
         }
-    }
-
-    /** Always keeps the first item, because a single value may be larger than a page. */
-    private static List<ListedKey> truncate(int bytes, List<ListedKey> items) {
-        long sum = 0;
-        for (int i = 0; i < items.size(); i++) {
-            ListedKey item = items.get(i);
-            sum += item.key().length() + item.value().map(Bytes::length).orElse(0);
-            if (sum > bytes && i > 0) {
-                return items.subList(0, i);
-            }
-        }
-        return items;
     }
 
     private static ProblemException malformed(String detail) {

@@ -18,13 +18,11 @@ public final class WorkerStorageReader {
     private final Backend backend;
     private final ClusterCalls calls;
     private final ClusterLookup names;
-    private final int pageBytes;
 
-    WorkerStorageReader(Backend backend, ClusterCalls calls, ClusterLookup names, int pageBytes) {
+    WorkerStorageReader(Backend backend, ClusterCalls calls, ClusterLookup names) {
         this.calls = calls;
         this.backend = backend;
         this.names = names;
-        this.pageBytes = pageBytes;
     }
 
     /** Returns the worker that the query names, or this node by default. */
@@ -58,7 +56,7 @@ public final class WorkerStorageReader {
         caller.requireList(Bytes.EMPTY);
         return calls.page(
                         caller,
-                        parameters,
+                        ClusterCalls.pageBytes(parameters),
                         timeoutMillis,
                         left -> backend.storage()
                                 .page(worker, parameters.after(), parameters.limit(), parameters.values(), left))
@@ -68,7 +66,7 @@ public final class WorkerStorageReader {
 
     private ResultPage toResultPage(Page page) {
         long now = now();
-        ResultPage all = ResultPage.of(page, pageBytes);
+        ResultPage all = ResultPage.of(page);
         return new ResultPage(
                 all.items().stream().filter(item -> item.expiresAt() > now).toList(), all.next());
     }

@@ -3,6 +3,7 @@ package io.trivet.http.site;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.sharing.ProposedPlan;
@@ -38,15 +39,10 @@ final class ExistingKeyCheck {
         return FutureSequence.forEach(
                 proposal.prefixesNewTo(plan),
                 prefix -> FutureSequence.repeat(
-                        Bytes.EMPTY,
-                        after -> listing.page(new KeyListing.Query(
-                                        Bytes.utf8(prefix),
-                                        after,
-                                        PAGE_KEYS,
-                                        false,
-                                        PAGE_BYTES,
-                                        SiteAccess.TIMEOUT_MILLIS))
-                                .map(page -> check(prefix, page))));
+                        KeySpan.of(Bytes.utf8(prefix), Bytes.EMPTY),
+                        span -> listing.page(new KeyListing.Query(
+                                        span, PAGE_KEYS, false, PAGE_BYTES, false, SiteAccess.TIMEOUT_MILLIS))
+                                .map(page -> check(prefix, page).map(span::afterKey))));
     }
 
     /** Returns the key after which the check goes on. */

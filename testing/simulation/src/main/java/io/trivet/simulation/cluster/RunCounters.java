@@ -8,6 +8,7 @@ public final class RunCounters {
     public long failed;
     public long declined;
     public long lists;
+    public long snapshots;
     public long elections;
     public long ballotRenewals;
     public long chosen;
@@ -44,6 +45,7 @@ public final class RunCounters {
         failed += other.failed;
         declined += other.declined;
         lists += other.lists;
+        snapshots += other.snapshots;
         elections += other.elections;
         ballotRenewals += other.ballotRenewals;
         chosen += other.chosen;

@@ -37,7 +37,7 @@ final class SimClient {
             cluster.clientDone();
             return;
         }
-        if (random.oneIn(OPERATIONS_PER_LIST)) {
+        if (random.oneIn(cluster.transactions().isPresent() ? OPERATIONS_PER_LIST / 4 : OPERATIONS_PER_LIST)) {
             new SimList(cluster, cluster.pickGateway(random)).run(random).onSuccess(listed -> think());
             return;
         }

@@ -25,6 +25,7 @@ import io.trivet.core.link.PullPage;
 import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.RoundTrips;
@@ -199,6 +200,10 @@ final class SimLane implements StallDetectingStorage.Listener {
 
     Future<LanePage> list(LaneQuery query) {
         return listing.list(query);
+    }
+
+    Future<SnapshotMark.Answer> mark(SnapshotMark mark) {
+        return listing.mark(mark);
     }
 
     Future<PullPage> handle(LinkRequest request) {

@@ -1,6 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -11,16 +12,24 @@ import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/** Lists one page through a gateway. The history gets a read for each key that the page shows or leaves out. */
+/**
+ * Lists one page through a gateway. The history gets a read for each key that the page shows or leaves out. In a run
+ * with transactions, a snapshot also counts as one transaction with all these reads.
+ */
 final class SimList implements ListingTransport {
     private static final int TIMEOUT_MILLIS = 700;
 
@@ -31,6 +40,7 @@ final class SimList implements ListingTransport {
     private final SimGateway gateway;
     private final SimScheduler time;
     private final Map<Bytes, Integer> reads = new TreeMap<>();
+    private final Map<Bytes, CallResult> results = new TreeMap<>();
 
     SimList(SimCluster cluster, SimGateway gateway) {
         this.cluster = cluster;
@@ -41,21 +51,25 @@ final class SimList implements ListingTransport {
     /** Always succeeds, also if the list fails or its gateway restarts. */
     Future<Void> run(SeededRandom random) {
         int keys = cluster.profile().shape().keys();
-        int first = random.oneIn(3) ? random.below(keys) : 0;
-        for (int number = first; number < keys; number++) {
-            Bytes key = cluster.key(number);
+        Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
+        KeySpan span = new KeySpan(Bytes.EMPTY, bound.get(), bound.get(), random.oneIn(3), Bytes.EMPTY, bound.get());
+        boolean snapshot = random.oneIn(2);
+        long invoked = cluster.nowMicros();
+        for (Bytes key : IntStream.range(0, keys)
+                .mapToObj(cluster::key)
+                .filter(span::contains)
+                .toList()) {
             Operation.Action read = new Operation.Action.Get();
             reads.put(
                     key, cluster.history().begin(key, OperationId.NONE, read, Precondition.NONE, cluster.nowMicros()));
         }
-        Bytes after = first == 0 ? Bytes.EMPTY : cluster.key(first - 1);
         RunProfile profile = cluster.profile();
         int timeoutMillis = profile.timeoutMillis(profile.hasFaults() ? TIMEOUT_MILLIS : REAL_TIMEOUT_MILLIS);
-        Query query = new Query(Bytes.EMPTY, after, random.between(1, 2 * keys), true, 1 << 20, timeoutMillis);
+        Query query = new Query(span, random.between(1, 2 * keys), true, 1 << 20, snapshot, timeoutMillis);
         cluster.trace().add(() -> "list at " + gateway + ": " + query);
 
         Promise<Page> page = Promise.promise();
-        time.deliver(() -> new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()))
+        time.deliver(() -> new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()), random::nextLong)
                 .page(query)
                 .onSuccess(page::tryComplete)
                 .onFailure(page::tryFail));
@@ -63,7 +77,11 @@ final class SimList implements ListingTransport {
         return page.future().transform(result -> {
             cluster.trace().add(() -> "list at " + gateway + " ends: " + result);
             if (result.succeeded()) {
-                record(result.result());
+                record(result.result(), span.order());
+                if (snapshot && !results.isEmpty()) {
+                    cluster.counters().snapshots++;
+                    cluster.transactions().ifPresent(all -> all.addSnapshot(invoked, cluster.nowMicros(), results));
+                }
             } else {
                 cluster.counters().failed++;
             }
@@ -73,11 +91,11 @@ final class SimList implements ListingTransport {
     }
 
     /** Leaves only the keys beyond an incomplete page in {@link #reads}. */
-    private void record(Page page) {
+    private void record(Page page, Comparator<Bytes> order) {
         cluster.counters().lists++;
         Bytes last = Bytes.EMPTY;
         for (ListedKey item : page.items()) {
-            if (item.key().compareTo(last) <= 0 || !reads.containsKey(item.key())) {
+            if (!last.isEmpty() && order.compare(item.key(), last) <= 0 || !reads.containsKey(item.key())) {
                 cluster.invariants().report("a page has a key twice, out of order, or outside its range: " + page);
                 return;
             }
@@ -88,13 +106,14 @@ final class SimList implements ListingTransport {
             cluster.invariants().report("an empty page has a next page");
         }
         for (Bytes key : reads.keySet().toArray(Bytes[]::new)) {
-            if (!page.more() || key.compareTo(last) < 0) {
+            if (!page.more() || order.compare(key, last) < 0) {
                 finish(key, CallResult.ABSENT);
             }
         }
     }
 
     private void finish(Bytes key, CallResult result) {
+        results.put(key, result);
         cluster.history().finish(reads.remove(key), result, cluster.nowMicros());
     }
 
@@ -102,6 +121,23 @@ final class SimList implements ListingTransport {
     public String laneOf(int worker, int partition) {
         return "lane"
                 + EventBusAddresses.laneOf(partition, cluster.profile().shape().lanes());
+    }
+
+    @Override
+    public Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis) {
+        Promise<SnapshotMark.Answer> answer = Promise.promise();
+        Consumer<SimWorkerProcess> respond = process -> {
+            Future<SnapshotMark.Answer> result =
+                    process.lane(mark.query().partitions().get(0)).mark(mark);
+            cluster.trace().add(() -> "w" + worker + " answers " + mark + ": " + result);
+            Runnable receive = () -> result.onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+            cluster.network().sendAtMostOnce(worker, gateway.address(), () -> time.deliver(receive));
+        };
+        cluster.network()
+                .sendAtMostOnce(
+                        gateway.address(), worker, () -> cluster.worker(worker).deliver(respond));
+        time.schedule(timeoutMillis, () -> answer.tryFail("timed out"));
+        return answer.future();
     }
 
     @Override

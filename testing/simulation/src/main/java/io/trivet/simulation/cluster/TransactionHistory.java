@@ -33,6 +33,7 @@ final class TransactionHistory {
     private final AppliedWrites applied = new AppliedWrites();
     private final List<Sent> transactions = new ArrayList<>();
     private final List<BackupCut> backups = new ArrayList<>();
+    private final List<KnownCall> snapshots = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
 
     /** One transaction across all its submissions. */
@@ -70,6 +71,11 @@ final class TransactionHistory {
         return sent;
     }
 
+    void addSnapshot(long invoked, long returned, Map<Bytes, CallResult> reads) {
+        snapshots.add(new KnownCall(
+                2 * FIRST_NUMBER + snapshots.size(), invoked, returned, List.of(), ALL_HELD, reads, Map.of()));
+    }
+
     void addBackup(BackupCut backup) {
         backups.add(backup);
     }
@@ -80,7 +86,7 @@ final class TransactionHistory {
 
     /** Call this only when no intent is left. */
     Optional<String> check(List<RecordedCall> singles) {
-        List<KnownCall> calls = new ArrayList<>();
+        List<KnownCall> calls = new ArrayList<>(snapshots);
         IntStream.range(0, singles.size())
                 .forEach(number -> settle(number, singles.get(number)).ifPresent(calls::add));
         transactions.forEach(sent -> settle(sent).ifPresent(calls::add));

@@ -5,7 +5,7 @@ import static io.trivet.simulation.mutant.SourcePatch.in;
 import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 
-/** Bugs in lists. The section "Listing" of docs/explanation/protocol.md has their rules. */
+/** Bugs in lists. docs/explanation/protocol.md and docs/internals/lists.md have their rules. */
 final class ListMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -19,14 +19,11 @@ final class ListMutants {
             Mutant.of(
                     "a list trusts the keys that were dirty before its query",
                     Scenario.LATE_OWN_ROW,
-                    in("LaneKeyListing")
-                            .replace(
-                                    "dirty = dirtyKeys(leaders.values(), request.prefix(), after)",
-                                    "dirty = new TreeSet<>()")),
+                    in("LaneKeyListing").replace("dirty = dirtyKeys(span)", "dirty = new TreeSet<>(span.order())")),
             Mutant.of(
                     "a list trusts the keys that became dirty during its query",
                     Scenario.EARLY_OWN_ROW,
-                    in("LaneKeyListing").remove("dirty.addAll(dirtyKeys(leaders.values(), request.prefix(), after));")),
+                    in("LaneKeyListing").remove("dirty.addAll(dirtyKeys(span));")),
             Mutant.of(
                     "a list shows expired keys",
                     in("LaneKeyListing").replace("item.expiresAt() <= wallClockMillis", "false")),
@@ -35,7 +32,43 @@ final class ListMutants {
                     in("PageMerger").replace("listed.hasMore() && !listed.items().isEmpty()", "false")),
             Mutant.of(
                     "a page leaves out the partitions that a lane has not served",
-                    in("ClusterKeyListing").replace("page.unservedPartitions()::contains", "any -> false")));
+                    in("ClusterKeyListing").replace("page.unservedPartitions()::contains", "any -> false")),
+            Mutant.of(
+                    "N3: a snapshot shows a write that overtakes its read",
+                    Scenario.WRITE_DURING_SNAPSHOT_READ,
+                    in("LaneKeyListing").replace("replaced.getOrDefault(key, present)", "present")),
+            Mutant.of(
+                    "N4: a snapshot survives a failover",
+                    Scenario.FAILOVER_AFTER_MARK,
+                    in("LaneSnapshots").replace("each.observers().contains(mark)", "true")),
+            Mutant.of(
+                    "N5: a snapshot shows expired keys",
+                    in("LaneSnapshots").replace("state.isExpired(wallClockMillis)", "false")),
+            Mutant.of(
+                    "N5: a snapshot lacks a key that was renewed in time",
+                    Scenario.RENEWAL_DURING_MARK,
+                    in("LaneSnapshots").replace("next.writtenAt() >= expired.expiresAt()", "true")),
+            Mutant.of(
+                    "N6: a lane does not rest after a snapshot's hold",
+                    Scenario.ENDLESS_HOLDS,
+                    in("LaneSnapshots").remove("&& scheduler.nowMillis() >= restEnd")));
+
+    /** Only runs with transactions check that the reads of a snapshot have one moment. */
+    static final List<Mutant> ACROSS_KEYS = List.of(
+            Mutant.of(
+                    "N1: a snapshot needs only one unchanged lane",
+                    in("ClusterKeyListing").replace("allMatch(Answer::unchanged)", "anyMatch(Answer::unchanged)")),
+            Mutant.of(
+                    "N1: a snapshot ignores changes between its marks",
+                    in("LaneSnapshots").remove("changed |= isFirstChange;")),
+            Mutant.of("N2: a snapshot ignores intents", in("LaneSnapshots").remove("changed = true;")),
+            Mutant.of(
+                    "N3: a snapshot trusts the database for changed keys",
+                    in("LaneKeyListing")
+                            .remove("replaced.keySet().stream().filter(span::contains).forEach(dirty::add);")),
+            Mutant.of(
+                    "N3: a snapshot keeps the state before the last change",
+                    in("LaneSnapshots").remove("&& !replaced.containsKey(key)")));
 
     private ListMutants() {}
 }

@@ -34,7 +34,8 @@ public final class Mutants {
 
     /** Returns the mutants that only runs with transactions and backups can catch. */
     public static List<Mutant> transactions() {
-        return TransactionMutants.ALL;
+        return Stream.concat(TransactionMutants.ALL.stream(), ListMutants.ACROSS_KEYS.stream())
+                .toList();
     }
 
     /** Returns the mutants that only runs with linked sites can catch. */

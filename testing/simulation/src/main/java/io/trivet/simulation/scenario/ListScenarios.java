@@ -1,16 +1,25 @@
 package io.trivet.simulation.scenario;
 
 import static io.trivet.simulation.scenario.ScriptedCluster.A;
+import static io.trivet.simulation.scenario.ScriptedCluster.B;
 
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Operation;
+import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.listing.SnapshotMark;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The {@link Scenario}s in which a leader's database changes during the query of a list. */
+/** The {@link Scenario}s in which a leader's keys change during a list. */
 final class ListScenarios {
     /** A list finds a key's leader by its hash, so the key must really belong to partition 0. */
     private static final String KEY = "e";
+
+    private static final long SNAPSHOT = 1;
 
     private ListScenarios() {}
 
@@ -32,6 +41,71 @@ final class ListScenarios {
         ScriptedCluster cluster = withValue("chosen");
         cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
         return check(cluster, cluster.worker(A).list(() -> cluster.worker(A).put(KEY, "unchosen"), () -> {}));
+    }
+
+    /** A touch starts before the expiry, and is chosen after the marks. So the key has never been absent. */
+    static Optional<String> renewalDuringMark() {
+        ScriptedCluster cluster = withValue("chosen");
+        cluster.worker(A).execute(0, KEY, new Operation.Action.Touch(20));
+        cluster.run(10);
+        cluster.hold(message -> message.isResponse(ReplicaResponse.Accepted.class));
+        cluster.worker(A).execute(0, KEY, new Operation.Action.Touch(60_000));
+        cluster.run(20);
+        LaneKeyListing listing = marked(cluster);
+        cluster.release();
+        return checkUnlessRefused(cluster, listing);
+    }
+
+    /** A write starts after the marks. It is chosen after the query, while the list reads its key. */
+    static Optional<String> writeDuringSnapshotRead() {
+        ScriptedCluster cluster = withValue("chosen");
+        LaneKeyListing listing = marked(cluster);
+        cluster.hold(message -> message.isResponse(ReplicaResponse.Confirmed.class));
+        cluster.worker(A).put(KEY, "later");
+        Future<List<String>> list = ScriptedWorker.list(listing, SNAPSHOT);
+        cluster.run(10);
+        cluster.release();
+        return check(cluster, list);
+    }
+
+    /** B leads and writes after A's marks. A leads again before the list. */
+    static Optional<String> failoverAfterMark() {
+        ScriptedCluster cluster = withValue("chosen");
+        LaneKeyListing listing = marked(cluster);
+        cluster.lead(B);
+        cluster.worker(B).put(KEY, "later");
+        cluster.run(500);
+        cluster.lead(A);
+        cluster.run(500);
+        return checkUnlessRefused(cluster, listing);
+    }
+
+    /** Ten readers ask for a hold all the time. */
+    static Optional<String> endlessHolds() {
+        ScriptedCluster cluster = withValue("v");
+        LaneKeyListing listing = cluster.worker(A).newListing();
+        List<Future<OperationResponse>> writes = new ArrayList<>();
+        for (int i = 0; i < 400; i++) {
+            listing.mark(new SnapshotMark(ScriptedWorker.allKeys(1 + i % 10), SnapshotMark.Step.HOLD));
+            writes.add(cluster.worker(A).put(KEY, "v"));
+            cluster.run(20);
+        }
+        long done = writes.stream().filter(ScriptedWorker::isDone).count();
+        return done >= 280 && done < 400
+                ? Optional.empty()
+                : Optional.of(done + " of 400 writes have passed the holds");
+    }
+
+    private static LaneKeyListing marked(ScriptedCluster cluster) {
+        LaneKeyListing listing = cluster.worker(A).newListing();
+        SnapshotMark mark = new SnapshotMark(ScriptedWorker.allKeys(SNAPSHOT), SnapshotMark.Step.MARK);
+        listing.mark(mark);
+        listing.mark(mark);
+        return listing;
+    }
+
+    private static Optional<String> checkUnlessRefused(ScriptedCluster cluster, LaneKeyListing listing) {
+        return check(cluster, ScriptedWorker.list(listing, SNAPSHOT).otherwise(List.of("chosen")));
     }
 
     private static ScriptedCluster withValue(String value) {

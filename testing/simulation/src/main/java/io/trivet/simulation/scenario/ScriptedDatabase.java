@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -102,10 +103,9 @@ final class ScriptedDatabase {
         }
 
         @Override
-        public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
+        public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
             beforeList.run();
-            return fenced(() -> rows.list(partitions, prefix, after, limit, valueBytes))
-                    .andThen(listed -> afterList.run());
+            return fenced(() -> rows.list(partitions, span, limit, valueBytes)).andThen(listed -> afterList.run());
         }
 
         @Override

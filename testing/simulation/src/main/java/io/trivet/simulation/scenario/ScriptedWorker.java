@@ -11,6 +11,7 @@ import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -115,8 +116,20 @@ final class ScriptedWorker {
     /** Lists the values of partition 0. See {@link ScriptedDatabase#aroundLists}. */
     Future<List<String>> list(Runnable beforeQuery, Runnable afterQuery) {
         rows.aroundLists(beforeQuery, afterQuery);
-        return new LaneKeyListing(() -> Optional.of(replica), new SimScheduler(cluster.time(), 0, SimWallClock.exact()))
-                .list(new LaneQuery(List.of(0), Bytes.EMPTY, Bytes.EMPTY, 10, true))
+        return list(newListing(), LaneQuery.NO_SNAPSHOT);
+    }
+
+    LaneKeyListing newListing() {
+        return new LaneKeyListing(
+                () -> Optional.of(replica), new SimScheduler(cluster.time(), 0, SimWallClock.exact()));
+    }
+
+    static LaneQuery allKeys(long snapshotId) {
+        return new LaneQuery(List.of(0), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, true, snapshotId);
+    }
+
+    static Future<List<String>> list(LaneKeyListing listing, long snapshotId) {
+        return listing.list(allKeys(snapshotId))
                 .map(page -> page.items().stream()
                         .map(item -> item.value().orElseThrow().text())
                         .toList());

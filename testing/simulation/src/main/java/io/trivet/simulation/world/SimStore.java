@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
@@ -105,8 +106,8 @@ public final class SimStore implements ReplicaStorage {
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
-        return query(partitions.get(0), database -> database.rows().list(partitions, prefix, after, limit, valueBytes));
+    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+        return query(partitions.get(0), database -> database.rows().list(partitions, span, limit, valueBytes));
     }
 
     @Override

@@ -110,6 +110,7 @@ final class AcceptRound {
             if (!queue.chosenRow().differsOnlyInIntent(row.state())) {
                 leadership.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
             }
+            sent.observers().onReplacing(queue.key(), row);
             queue.chosenRow().learn(Optional.of(row), storedLocally);
             sent.observers().onChosen(queue.key(), row);
             chosen.tryComplete();

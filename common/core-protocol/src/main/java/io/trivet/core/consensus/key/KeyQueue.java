@@ -247,7 +247,7 @@ public final class KeyQueue {
 
     /** Replicates a new row until it is chosen. Call this only from a task. */
     Future<Void> propose(Row next, String reason) {
-        Optional<Future<Void>> hold = context.sent().observers().holdOn(key, next);
+        Optional<Future<Void>> hold = context.sent().observers().firstHold(each -> each.holdOn(key, next));
         if (hold.isEmpty()) {
             return new AcceptRound(leadership, context.sent(), this, next).start(reason);
         }

@@ -55,7 +55,14 @@ public final class Leader {
 
     public Future<OperationResponse> execute(OperationRequest request) {
         scans.countOperation();
-        return intake.submit(request);
+        Optional<Future<Void>> hold = observers().firstHold(each -> each.holdOn(request.operation()));
+        if (hold.isEmpty()) {
+            return intake.submit(request);
+        }
+        return Future.any(
+                        hold.get(),
+                        leadership.env().scheduler().delay(leadership.env().blockedMillis()))
+                .map(new OperationResponse(Rejected.BLOCKED, 0));
     }
 
     /** Reads a key for this worker itself. It waits for an intent, but not longer than for a quorum. */

@@ -2,6 +2,7 @@ package io.trivet.core.consensus.protocol;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
@@ -55,11 +56,11 @@ public interface ReplicaStorage {
 
     /**
      * Lists the keys with values in order across the partitions. Recently expired keys are included, because only the
-     * leader may decide that a key has expired.
+     * leader may decide that a key has expired. The delimiter is ignored.
      *
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
      */
-    Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes);
+    Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes);
 
     /** Succeeds when a query that started after this call finds that this connection still holds the fence. */
     Future<Void> checkFence();

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
@@ -111,8 +112,8 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
-        return reportFailure(storage.list(partitions, prefix, after, limit, valueBytes));
+    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+        return reportFailure(storage.list(partitions, span, limit, valueBytes));
     }
 
     @Override

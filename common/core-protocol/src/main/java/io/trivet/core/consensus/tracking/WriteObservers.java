@@ -1,10 +1,12 @@
 package io.trivet.core.consensus.tracking;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -20,9 +22,17 @@ public final class WriteObservers {
         /** The key's next row is not sent before the future succeeds. The observer must limit that time. */
         Optional<Future<Void>> holdOn(Bytes key, Row row);
 
-        void onSent(Bytes key, Row row);
+        /** The leader does not start the operation, and its gateway sends it again once the future has succeeded. */
+        default Optional<Future<Void>> holdOn(Operation operation) {
+            return Optional.empty();
+        }
 
-        void onChosen(Bytes key, Row row);
+        default void onSent(Bytes key, Row row) {}
+
+        /** The row is chosen, but the leader's cache still has the previous one. */
+        default void onReplacing(Bytes key, Row row) {}
+
+        default void onChosen(Bytes key, Row row) {}
     }
 
     WriteObservers() {}
@@ -44,9 +54,9 @@ public final class WriteObservers {
     }
 
     /** A write waits for one observer only, so that their delays cannot add up. */
-    public Optional<Future<Void>> holdOn(Bytes key, Row row) {
+    public Optional<Future<Void>> firstHold(Function<Observer, Optional<Future<Void>>> ask) {
         for (Observer observer : observers) {
-            Optional<Future<Void>> hold = observer.holdOn(key, row);
+            Optional<Future<Void>> hold = ask.apply(observer);
             if (hold.isPresent()) {
                 return hold;
             }
@@ -58,6 +68,10 @@ public final class WriteObservers {
         for (Observer observer : observers) {
             observer.onSent(key, row);
         }
+    }
+
+    public void onReplacing(Bytes key, Row row) {
+        observers.forEach(observer -> observer.onReplacing(key, row));
     }
 
     public void onChosen(Bytes key, Row row) {

@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -215,8 +216,8 @@ public final class ConsensusFixtures {
         }
 
         @Override
-        public Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes) {
-            return later(storage.list(partitions, prefix, after, limit, valueBytes));
+        public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+            return later(storage.list(partitions, span, limit, valueBytes));
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
@@ -117,11 +118,11 @@ public final class InMemoryRows {
                 .toList();
     }
 
-    public ReplicaStorage.ListPage list(List<Integer> numbers, Bytes prefix, Bytes after, int limit, long valueBytes) {
+    public ReplicaStorage.ListPage list(List<Integer> numbers, KeySpan span, int limit, long valueBytes) {
         List<ListedKey> all = numbers.stream()
                 .flatMap(partition -> entries(partition).stream())
-                .filter(entry -> entry.key().startsWith(prefix) && entry.key().compareTo(after) > 0)
-                .sorted(Comparator.comparing(Row.Entry::key))
+                .filter(entry -> span.contains(entry.key()))
+                .sorted(Comparator.comparing(Row.Entry::key, span.order()))
                 .flatMap(entry -> ListedKey.of(entry.key(), entry.row(), valueBytes > 0).stream())
                 .toList();
         int count = 0;

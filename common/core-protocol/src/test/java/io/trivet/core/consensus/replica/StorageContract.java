@@ -20,6 +20,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
@@ -109,7 +110,7 @@ public abstract class StorageContract {
                         .keys());
         assertEquals(
                 2,
-                await(store().list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 9, 0))
+                await(store().list(List.of(P), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 9, 0))
                         .items()
                         .size());
     }

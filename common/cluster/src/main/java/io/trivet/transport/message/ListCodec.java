@@ -1,0 +1,92 @@
+package io.trivet.transport.message;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
+import java.util.List;
+import java.util.Optional;
+
+/** The part of {@link RpcCodec} that encodes lists. The second cluster version has the extended forms. */
+final class ListCodec {
+    private static final int MIN_LISTED_KEY_BYTES = 16;
+
+    private ListCodec() {}
+
+    static void writeQuery(ByteWriter out, LaneQuery query, boolean extended) {
+        KeySpan span = query.span();
+        out.writeList(query.partitions(), ByteWriter::writePartition);
+        out.writeBytes(span.prefix());
+        if (extended) {
+            out.writeBytes(span.start());
+            out.writeBytes(span.end());
+            out.writeBoolean(span.reverse());
+            out.writeBytes(span.delimiter());
+        }
+        out.writeBytes(span.after());
+        out.writeVarint(query.limit());
+        out.writeBoolean(query.includeValues());
+        if (extended) {
+            out.writeFixed(query.snapshotId());
+        }
+    }
+
+    static LaneQuery readQuery(ByteReader in, boolean extended) {
+        return new LaneQuery(
+                in.readList(1, ByteReader::readPartition),
+                extended ? readSpan(in) : KeySpan.of(in.readBytes(), in.readBytes()),
+                in.readVarint(Integer.MAX_VALUE),
+                in.readBoolean(),
+                extended ? in.readFixedLong() : LaneQuery.NO_SNAPSHOT);
+    }
+
+    private static KeySpan readSpan(ByteReader in) {
+        return new KeySpan(
+                in.readBytes(), in.readBytes(), in.readBytes(), in.readBoolean(), in.readBytes(), in.readBytes());
+    }
+
+    static RpcResponse readPage(ByteReader in, boolean extended) {
+        return new RpcResponse.KeyPage(
+                new LanePage(readKeys(in, extended), in.readBoolean(), in.readList(1, ByteReader::readPartition)),
+                extended);
+    }
+
+    static void writeKey(ByteWriter out, ListedKey item, boolean extended) {
+        out.writeBytes(item.key());
+        out.writeStamp(item.etag());
+        out.writeVarint(item.version());
+        out.writeExpiry(item.expiresAt());
+        out.writeVarint(item.writtenAt());
+        out.writeString(item.contentType());
+        out.writeVarint(item.size());
+        out.writeOptional(item.value(), ByteWriter::writeBytes);
+        if (extended) {
+            out.writeVarint(item.fencingNumber());
+        }
+        item.value().ifPresent(value -> out.writeBytes(item.shared()));
+    }
+
+    static List<ListedKey> readKeys(ByteReader from, boolean extended) {
+        return from.readList(
+                MIN_LISTED_KEY_BYTES,
+                in -> new ListedKey(
+                        in.readBytes(),
+                        in.readStamp(),
+                        in.readVarint(),
+                        in.readExpiry(),
+                        in.readVarint(),
+                        in.readString(),
+                        in.readVarint(Integer.MAX_VALUE),
+                        readPayload(in, extended)));
+    }
+
+    private static ListedKey.Payload readPayload(ByteReader in, boolean extended) {
+        Optional<Bytes> value = in.readOptional(ByteReader::readBytes);
+        KeyClock clock = new KeyClock(extended ? in.readVarint() : 0, value.isEmpty() ? Bytes.EMPTY : in.readBytes());
+        return new ListedKey.Payload(value, clock);
+    }
+}

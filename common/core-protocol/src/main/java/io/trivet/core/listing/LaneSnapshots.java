@@ -1,0 +1,204 @@
+package io.trivet.core.listing;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.tracking.WriteObservers;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.sharing.SharedKeyRules;
+import io.trivet.core.topology.ClusterMap;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Keeps the marks of one lane, and limits how long they hold writes. docs/internals/lists.md has the rules. */
+final class LaneSnapshots {
+    private static final long MAX_BYTES = 16 << 20;
+    private static final int BYTES_PER_MARK = 16 << 10;
+    private static final int BYTES_PER_KEY = 256;
+    private static final long MAX_AGE_MILLIS = 30_000;
+    private static final long MAX_HOLD_MILLIS = 1_000;
+    private static final int REST_PER_HOLD = 3;
+
+    private final Scheduler scheduler;
+    private final Map<Long, Mark> marks = new LinkedHashMap<>();
+    private final Map<Long, Promise<Void>> holds = new LinkedHashMap<>();
+    private Scheduler.Cancellable holdTimer = () -> {};
+    private long holdStart;
+    private long restEnd;
+    private long totalBytes;
+
+    LaneSnapshots(Scheduler scheduler) {
+        this.scheduler = scheduler;
+        this.restEnd = scheduler.nowMillis();
+    }
+
+    SnapshotMark.Answer mark(SnapshotMark request, ClusterMap map, Map<Integer, Leader> leaders) {
+        long id = request.query().snapshotId();
+        if (request.step() == SnapshotMark.Step.HOLD && scheduler.nowMillis() >= restEnd) {
+            hold(id, leaders.values().iterator().next().leadership().env());
+        } else {
+            release(id);
+        }
+        boolean unchanged = marks.containsKey(id) && !marks.get(id).changed;
+        if (unchanged) {
+            marks.get(id).listable = true;
+        } else {
+            drop(id);
+            new Mark(request.query(), map, leaders).open();
+        }
+        return new SnapshotMark.Answer(unchanged, Math.max(0, restEnd - scheduler.nowMillis()));
+    }
+
+    /** Returns the marked state of the keys that have changed since, or empty if a change may have gone unseen (N4). */
+    Optional<Map<Bytes, Optional<ListedKey>>> replacedKeys(LaneQuery query) {
+        return Optional.ofNullable(marks.get(query.snapshotId()))
+                .filter(mark -> mark.leaders.keySet().containsAll(query.partitions()))
+                .filter(mark -> mark.leaders.values().stream()
+                        .allMatch(each -> each.observers().contains(mark)))
+                .map(mark -> mark.replaced);
+    }
+
+    /** Holds that overlap share one limit. They also end soon after their gateways have fallen silent. */
+    private void hold(long id, ReplicaEnvironment env) {
+        holdStart = holds.isEmpty() ? scheduler.nowMillis() : holdStart;
+        holds.putIfAbsent(id, Promise.promise());
+        long millisLeft = holdStart + env.withDistance(MAX_HOLD_MILLIS) - scheduler.nowMillis();
+        if (millisLeft > 0) {
+            holdTimer.cancel();
+            holdTimer = scheduler.schedule(
+                    Math.min(millisLeft, 2 * env.probeTimeoutMillis()),
+                    () -> List.copyOf(holds.keySet()).forEach(this::release));
+        }
+    }
+
+    void release(long id) {
+        Promise<Void> hold = holds.remove(id);
+        if (hold != null) {
+            // A paused process must not rest for a multiple of its pause.
+            long heldMillis = Math.min(1 + scheduler.nowMillis() - holdStart, MAX_HOLD_MILLIS);
+            restEnd = holds.isEmpty() ? scheduler.nowMillis() + REST_PER_HOLD * heldMillis : restEnd;
+            hold.complete();
+        }
+    }
+
+    void drop(long id) {
+        Mark mark = marks.remove(id);
+        if (mark != null) {
+            mark.leaders.values().forEach(leader -> leader.observers().remove(mark));
+            mark.timer.cancel();
+            mark.listable = false;
+            totalBytes -= mark.bytes;
+        }
+    }
+
+    /** The state of a query's keys at one time. It stores only the keys that change afterwards. */
+    private final class Mark implements WriteObservers.Observer {
+        private final LaneQuery query;
+        private final ClusterMap map;
+        private final Map<Integer, Leader> leaders;
+        private final Scheduler.Cancellable timer;
+        private final long wallClockMillis = scheduler.wallClockMillis();
+        private final Map<Bytes, Optional<ListedKey>> replaced = new HashMap<>();
+        private boolean changed;
+        private boolean listable;
+        private long bytes;
+
+        Mark(LaneQuery query, ClusterMap map, Map<Integer, Leader> leaders) {
+            this.query = query;
+            this.map = map;
+            this.leaders = leaders;
+            this.timer = scheduler.schedule(MAX_AGE_MILLIS, () -> drop(query.snapshotId()));
+        }
+
+        void open() {
+            marks.put(query.snapshotId(), this);
+            for (Leader leader : leaders.values()) {
+                leader.observers().add(this);
+                for (Bytes key : leader.cache().dirtyKeys()) {
+                    if (knownRow(key).flatMap(row -> row.state().intent()).isPresent()) {
+                        changed = true;
+                        // The leader aborts an overdue intent sooner if it blocks a read.
+                        leader.execute(key, new Operation.Action.Get(1), scheduler.nowMillis() + 1);
+                    }
+                }
+            }
+            count(BYTES_PER_MARK);
+        }
+
+        @Override
+        public void onReplacing(Bytes key, Row next) {
+            boolean isFirstChange = query.span().contains(key) && !replaced.containsKey(key);
+            changed |= isFirstChange;
+            if (!isFirstChange || !listable) {
+                return;
+            }
+            Optional<Row> before = knownRow(key);
+            Optional<KeyState> expired = before.map(Row::state).filter(state -> state.isExpired(wallClockMillis));
+            if (!cacheOf(key).isKnown(key) || expired.isPresent() && !provesExpiry(next.state(), expired.get())) {
+                drop(query.snapshotId());
+                return;
+            }
+            Optional<ListedKey> shown = before.filter(row -> expired.isEmpty())
+                    .flatMap(row -> ListedKey.of(key, row, query.includeValues()));
+            replaced.put(key, shown);
+            count(BYTES_PER_KEY + shown.map(ListedKey::bytes).orElse(key.length()));
+        }
+
+        /** An earlier write may have renewed the value, and another site's version may outlive it (N5). */
+        private static boolean provesExpiry(KeyState next, KeyState expired) {
+            return next.writtenAt() >= expired.expiresAt()
+                    && SharedKeyRules.conflicts(expired.clock().shared(), 0) == 0;
+        }
+
+        /** The oldest mark is likely to belong to a gateway that has died. */
+        private void count(long more) {
+            bytes += more;
+            totalBytes += more;
+            while (totalBytes > MAX_BYTES) {
+                drop(marks.keySet().iterator().next());
+            }
+        }
+
+        /** Transactions that already have their anchor among these keys go on, so that their intents end. */
+        @Override
+        public Optional<Future<Void>> holdOn(Operation operation) {
+            boolean isNewWrite = operation.action() instanceof TransactionStep.WriteIntent claim
+                    ? claim.anchor()
+                            .filter(anchor -> query.span().contains(anchor.key()))
+                            .isEmpty()
+                    : !operation.isRead() && !(operation.action() instanceof TransactionStep);
+            return currentHold().filter(any -> isNewWrite && query.span().contains(operation.key()));
+        }
+
+        /** An expiry needs no operation. */
+        @Override
+        public Optional<Future<Void>> holdOn(Bytes key, Row next) {
+            long now = scheduler.wallClockMillis();
+            return knownRow(key).filter(row -> row.state().isExpired(now)).flatMap(expired -> currentHold());
+        }
+
+        private Optional<Future<Void>> currentHold() {
+            return Optional.ofNullable(holds.get(query.snapshotId())).map(Promise::future);
+        }
+
+        private Optional<Row> knownRow(Bytes key) {
+            boolean known = query.span().contains(key) && cacheOf(key).isKnown(key);
+            return known ? cacheOf(key).knownRow(key) : Optional.empty();
+        }
+
+        private KeyCache cacheOf(Bytes key) {
+            return leaders.get(map.partitionOf(key.array())).cache();
+        }
+    }
+}
