@@ -8,5 +8,11 @@ import java.util.Optional;
  *
  * @param entries the keys in byte order
  * @param next the argument of {@link ListOptions#setAfter} for the next page; empty on the last page
+ * @param folders their names include the prefix and the {@link ListOptions#setDelimiter delimiter}
  */
-public record KeyPage(List<KeyValue> entries, Optional<String> next) {}
+public record KeyPage(List<KeyValue> entries, Optional<String> next, List<String> folders) {
+    /** Creates a page without folders. */
+    public KeyPage(List<KeyValue> entries, Optional<String> next) {
+        this(entries, next, List.of());
+    }
+}

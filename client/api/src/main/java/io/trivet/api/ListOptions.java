@@ -8,6 +8,11 @@ public final class ListOptions {
     private int limit = 100;
     private boolean values = true;
     private boolean onlyConflicts;
+    private String start;
+    private String end;
+    private boolean reverse;
+    private String delimiter;
+    private boolean snapshot;
     private Duration timeout;
 
     /** Creates the default options. */
@@ -19,6 +24,11 @@ public final class ListOptions {
         limit = other.limit;
         values = other.values;
         onlyConflicts = other.onlyConflicts;
+        start = other.start;
+        end = other.end;
+        reverse = other.reverse;
+        delimiter = other.delimiter;
+        snapshot = other.snapshot;
         timeout = other.timeout;
     }
 
@@ -63,6 +73,56 @@ public final class ListOptions {
     /** Lists only the keys that linked sites wrote concurrently. A page may then be empty, although more follow. */
     public ListOptions setOnlyConflicts(boolean onlyConflicts) {
         this.onlyConflicts = onlyConflicts;
+        return this;
+    }
+
+    /** Returns the lowest key, or null. */
+    public String getStart() {
+        return start;
+    }
+
+    /** Returns the key that all listed keys are below, or null. */
+    public String getEnd() {
+        return end;
+    }
+
+    /** Lists only the keys from {@code start} and below {@code end}. Each is a whole key, or null for no bound. */
+    public ListOptions setRange(String start, String end) {
+        this.start = start;
+        this.end = end;
+        return this;
+    }
+
+    /** Returns whether the highest key comes first. */
+    public boolean isReverse() {
+        return reverse;
+    }
+
+    /** Lists the same keys with the highest first. */
+    public ListOptions setReverse(boolean reverse) {
+        this.reverse = reverse;
+        return this;
+    }
+
+    /** Returns the text that ends the name of a folder, or null. */
+    public String getDelimiter() {
+        return delimiter;
+    }
+
+    /** Replaces the keys that have this text after the prefix with their {@link KeyPage#folders()}. */
+    public ListOptions setDelimiter(String delimiter) {
+        this.delimiter = delimiter;
+        return this;
+    }
+
+    /** Returns whether the list shows one moment. */
+    public boolean isSnapshot() {
+        return snapshot;
+    }
+
+    /** Lists all keys at one moment and in one page, whatever the limit. More than 10,000 keys make the call fail. */
+    public ListOptions setSnapshot(boolean snapshot) {
+        this.snapshot = snapshot;
         return this;
     }
 

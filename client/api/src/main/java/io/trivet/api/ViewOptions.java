@@ -1,9 +1,10 @@
 package io.trivet.api;
 
-/** The limits of a view. A view that would exceed a limit ends with a failure. */
+/** The options of a view. A view that would exceed a limit ends with a failure. */
 public final class ViewOptions {
     private int maxKeys = 100_000;
     private long maxBytes = 64L << 20;
+    private boolean snapshots;
 
     /** Creates the default limits. */
     public ViewOptions() {}
@@ -12,6 +13,18 @@ public final class ViewOptions {
     public ViewOptions(ViewOptions other) {
         maxKeys = other.maxKeys;
         maxBytes = other.maxBytes;
+        snapshots = other.snapshots;
+    }
+
+    /** Returns whether the view shows only snapshots. */
+    public boolean isSnapshots() {
+        return snapshots;
+    }
+
+    /** Loads a {@link ListOptions#setSnapshot snapshot} after changes. Each {@code asMap()} is then one fixed state. */
+    public ViewOptions setSnapshots(boolean snapshots) {
+        this.snapshots = snapshots;
+        return this;
     }
 
     /** Returns the maximum number of keys. */

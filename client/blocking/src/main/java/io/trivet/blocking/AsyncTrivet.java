@@ -106,12 +106,22 @@ public final class AsyncTrivet {
 
     /** Counts the keys that start with the prefix. The count is not a snapshot. */
     public CompletableFuture<Long> count(String prefix) {
-        return calls.count(prefix).toFuture();
+        return count(prefix, null, null);
+    }
+
+    /** Counts only the keys in a {@link ListOptions#setRange range}. */
+    public CompletableFuture<Long> count(String prefix, String start, String end) {
+        return calls.count(prefix, start, end).toFuture();
     }
 
     /** Deletes the keys that start with the prefix, one by one, and returns their number. You can repeat this call. */
     public CompletableFuture<Long> deletePrefix(String prefix) {
-        return calls.deletePrefix(prefix).toFuture();
+        return deletePrefix(prefix, null, null);
+    }
+
+    /** Deletes only the keys in a {@link ListOptions#setRange range}. */
+    public CompletableFuture<Long> deletePrefix(String prefix, String start, String end) {
+        return calls.deletePrefix(prefix, start, end).toFuture();
     }
 
     /** Reads a JSON value as an object. The result is empty if the key does not exist. */

@@ -28,7 +28,7 @@ public final class BlockingView implements AutoCloseable {
         return view.get(key);
     }
 
-    /** Returns a read-only map that changes with the view. It keeps its last content after the view has ended. */
+    /** Returns a read-only map that outlasts the view. It changes with the view, unless that shows snapshots. */
     public NavigableMap<String, KeyValue> asMap() {
         return view.asMap();
     }

@@ -90,11 +90,11 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
         return runtime.start("list", prefix, client -> client.list(prefix, options));
     }
 
-    PendingCall<Long> count(String prefix) {
-        return runtime.start("count", prefix, client -> client.count(prefix));
+    PendingCall<Long> count(String prefix, String start, String end) {
+        return runtime.start("count", prefix, client -> client.count(prefix, start, end));
     }
 
-    PendingCall<Long> deletePrefix(String prefix) {
-        return runtime.start("delete-prefix", prefix, client -> client.deletePrefix(prefix));
+    PendingCall<Long> deletePrefix(String prefix, String start, String end) {
+        return runtime.start("delete-prefix", prefix, client -> client.deletePrefix(prefix, start, end));
     }
 }

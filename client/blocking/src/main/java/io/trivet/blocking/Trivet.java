@@ -1,6 +1,7 @@
 package io.trivet.blocking;
 
 import io.trivet.api.KeyEvent;
+import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
@@ -139,12 +140,22 @@ public final class Trivet implements AutoCloseable {
 
     /** Counts the keys that start with the prefix. The count is not a snapshot. */
     public long count(String prefix) {
-        return calls.count(prefix).await();
+        return count(prefix, null, null);
+    }
+
+    /** Counts only the keys in a {@link ListOptions#setRange range}. */
+    public long count(String prefix, String start, String end) {
+        return calls.count(prefix, start, end).await();
     }
 
     /** Deletes the keys that start with the prefix, one by one, and returns their number. You can repeat this call. */
     public long deletePrefix(String prefix) {
-        return calls.deletePrefix(prefix).await();
+        return deletePrefix(prefix, null, null);
+    }
+
+    /** Deletes only the keys in a {@link ListOptions#setRange range}. */
+    public long deletePrefix(String prefix, String start, String end) {
+        return calls.deletePrefix(prefix, start, end).await();
     }
 
     /** Reads a JSON value as an object. The result is empty if the key does not exist. */
@@ -165,6 +176,11 @@ public final class Trivet implements AutoCloseable {
     /** Returns the keys that start with the prefix, in byte order. The iterator reads each page when it needs it. */
     public Iterable<KeyValue> list(String prefix) {
         return list(prefix, new ListOptions().setLimit(PAGE_KEYS));
+    }
+
+    /** Returns one page of a list, with its folders. */
+    public KeyPage page(String prefix, ListOptions options) {
+        return calls.page(prefix, options).await();
     }
 
     /** Lists keys with other options. The limit is the size of each page. */

@@ -20,7 +20,7 @@ public interface KeyView {
         return Optional.ofNullable(asMap().get(key));
     }
 
-    /** Returns a read-only map that changes with the view. It keeps its last content after the view has ended. */
+    /** Returns a read-only map that outlasts the view. It changes with the view, unless that shows snapshots. */
     NavigableMap<String, KeyValue> asMap();
 
     /** Returns whether the view has caught up with a ready node. This does not prove that a key is current. */

@@ -126,11 +126,16 @@ public interface TrivetClient {
         return list(prefix, new ListOptions());
     }
 
-    /** Returns one page of keys in byte order. Each key is as fresh as a read, but a page is not a snapshot. */
+    /** Returns one page of keys. Each key is as fresh as a read. A page is a snapshot only if you ask for one. */
     Future<KeyPage> list(String prefix, ListOptions options);
 
     /** Counts the keys that start with the prefix. The count is not a snapshot, and each request has the timeout. */
-    Future<Long> count(String prefix);
+    default Future<Long> count(String prefix) {
+        return count(prefix, null, null);
+    }
+
+    /** Counts only the keys in a {@link ListOptions#setRange range}. */
+    Future<Long> count(String prefix, String start, String end);
 
     /**
      * Deletes the keys that start with the prefix, one by one. Keys that others write meanwhile may stay. After an
@@ -139,7 +144,12 @@ public interface TrivetClient {
      * @param prefix must not be empty
      * @return the number of deleted keys; it can be too low if the client had to retry
      */
-    Future<Long> deletePrefix(String prefix);
+    default Future<Long> deletePrefix(String prefix) {
+        return deletePrefix(prefix, null, null);
+    }
+
+    /** Deletes only the keys in a {@link ListOptions#setRange range}. */
+    Future<Long> deletePrefix(String prefix, String start, String end);
 
     /** Watches the keys that start with the prefix, with their values. */
     default Future<KeyWatch> watch(String prefix) {

@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.ConditionFailedException;
+import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.LimitExceededException;
 import io.trivet.api.ListOptions;
 import io.trivet.api.LockOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
+import io.trivet.api.ViewOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
+import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
 import java.time.Duration;
@@ -25,9 +28,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -74,6 +79,70 @@ class BlockingClientIT {
         assertThrows(IllegalArgumentException.class, () -> trivet.getJson("a/1", Long.class));
         assertEquals(3, trivet.count("a/"));
         assertEquals(3, trivet.deletePrefix("a/"));
+    }
+
+    @Test
+    void listsRangesAndFolders() {
+        BlockingBatch batch = trivet.batch();
+        List.of("t/a", "t/b/", "t/b0", "t/c/d/e").forEach(key -> batch.put(key, "v"));
+        IntStream.range(0, 100).forEach(i -> batch.put("t/b/" + i, "v"));
+        assertEquals(Map.of(), batch.execute());
+        long number = trivet.put("t/a", "again").fencingNumber();
+
+        assertEquals(number, trivet.list("t/").iterator().next().fencingNumber().orElseThrow());
+        assertEquals(List.of("t/a", "t/b/", "t/b0", "t/c/"), names(new ListOptions().setLimit(1)));
+        assertEquals(
+                List.of("t/c/", "t/b0", "t/b/", "t/a"),
+                names(new ListOptions().setLimit(1).setReverse(true)));
+        assertEquals(List.of("t/b/", "t/c/", "t/a", "t/b0"), names(new ListOptions().setSnapshot(true)));
+        assertEquals(List.of("t/b/"), names(new ListOptions().setRange("t/b/5", "t/b0")));
+        assertEquals(101, trivet.deletePrefix("t/", "t/b/", "t/b0"));
+        assertEquals(2, trivet.count("t/", "t/b", null));
+        assertEquals(List.of("t/c/", "t/a", "t/b0"), names(new ListOptions()));
+    }
+
+    /** Returns the folders of each page, and then its keys. */
+    private List<String> names(ListOptions options) {
+        List<String> names = new ArrayList<>();
+        do {
+            KeyPage page = trivet.page("t/", options.setDelimiter("/"));
+            names.addAll(page.folders());
+            page.entries().forEach(entry -> names.add(entry.key()));
+            options.setAfter(page.next().orElse(null));
+        } while (options.getAfter() != null);
+        return names;
+    }
+
+    @Test
+    void aSnapshotJoinsSeveralPages() {
+        IntStream.range(0, 9).forEach(i -> trivet.put("t/" + i, "v".repeat(1_000_000)));
+        ListOptions snapshot = new ListOptions().setSnapshot(true);
+
+        assertEquals(
+                "content-too-large",
+                assertThrows(TrivetException.class, () -> names(snapshot)).type());
+        assertEquals(8, names(snapshot.setRange("t/1", null)).size());
+    }
+
+    @Test
+    void aViewOfSnapshotsShowsOnlyWholeTransactions() {
+        Set<Long> sums = ConcurrentHashMap.newKeySet();
+        try (BlockingView view = trivet.view("bank/", new ViewOptions().setSnapshots(true))) {
+            Map<String, KeyValue> first = view.asMap();
+            view.onChange((key, state) -> sums.add(view.asMap().values().stream()
+                    .mapToLong(entry -> Long.parseLong(entry.text()))
+                    .sum()));
+            for (int i = 0; i < 30; i++) {
+                trivet.transaction()
+                        .increment("bank/a", -1)
+                        .increment("bank/b" + i, 1)
+                        .commit();
+            }
+
+            Waits.awaitInCluster(() -> view.asMap().size() == 31 && !sums.isEmpty());
+            assertEquals(Set.of(0L), sums);
+            assertEquals(Map.of(), first);
+        }
     }
 
     @Test

@@ -131,15 +131,16 @@ public final class ClusterClient implements TrivetClient {
     }
 
     @Override
-    public Future<Long> count(String prefix) {
-        return new PagedRequest(dispatcher, cancelled, "count", HttpMethod.GET, "/v1/count", prefix).sum("count");
+    public Future<Long> count(String prefix, String start, String end) {
+        RequestUri keys = RequestUri.ofKeys("/v1/count", prefix, start, end);
+        return new PagedRequest(dispatcher, cancelled, "count", HttpMethod.GET, keys).sum("count");
     }
 
     @Override
-    public Future<Long> deletePrefix(String prefix) {
+    public Future<Long> deletePrefix(String prefix, String start, String end) {
         OptionsCheck.require(!prefix.isEmpty(), "prefix", "must not be empty");
-        return new PagedRequest(dispatcher, cancelled, "delete-prefix", HttpMethod.DELETE, "/v1/kv", prefix)
-                .sum("deleted");
+        RequestUri keys = RequestUri.ofKeys("/v1/kv", prefix, start, end);
+        return new PagedRequest(dispatcher, cancelled, "delete-prefix", HttpMethod.DELETE, keys).sum("deleted");
     }
 
     @Override
@@ -192,7 +193,8 @@ public final class ClusterClient implements TrivetClient {
     public Future<List<LockStatus>> listLocks(String prefix) {
         LockSpec.checkPrefix(prefix);
         List<LockStatus> all = new ArrayList<>();
-        return new PagedRequest(dispatcher, cancelled, "list-locks", HttpMethod.GET, "/v1/locks", prefix)
+        RequestUri keys = RequestUri.ofKeys("/v1/locks", prefix, null, null);
+        return new PagedRequest(dispatcher, cancelled, "list-locks", HttpMethod.GET, keys)
                 .forEach(page -> all.addAll(LockRequests.each(page, "locks", LockRequests::statusOf)))
                 .map(all);
     }

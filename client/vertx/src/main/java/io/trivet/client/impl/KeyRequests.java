@@ -11,6 +11,7 @@ import io.trivet.api.WriteResult;
 import io.trivet.client.impl.NodeRequest.Kind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -163,10 +164,12 @@ final class KeyRequests {
     }
 
     static NodeRequest<KeyPage> list(String prefix, ListOptions options) {
-        RequestUri uri = new RequestUri("/v1/kv")
-                .with("prefix", Objects.requireNonNull(prefix, "prefix"))
+        RequestUri uri = RequestUri.ofKeys("/v1/kv", prefix, options.getStart(), options.getEnd())
+                .with("reverse", options.isReverse() ? "true" : null)
+                .with("delimiter", options.getDelimiter())
+                .with("consistency", options.isSnapshot() ? "snapshot" : null)
                 .with("after", options.getAfter())
-                .with("limit", Integer.toString(options.getLimit()))
+                .with("limit", options.isSnapshot() ? null : Integer.toString(options.getLimit()))
                 .with("values", Boolean.toString(options.isValues()))
                 .with("conflicts", options.isOnlyConflicts() ? "true" : null);
         return new NodeRequest<>(HttpMethod.GET, uri, Kind.SLOW, response -> {
@@ -174,7 +177,10 @@ final class KeyRequests {
             List<KeyValue> entries = page.getJsonArray("keys").stream()
                     .<KeyValue>map(entry -> new StoredValue((JsonObject) entry))
                     .toList();
-            return new KeyPage(entries, Optional.ofNullable(page.getString("next")));
+            List<String> folders = page.getJsonArray("folders", JsonArray.of()).stream()
+                    .map(String.class::cast)
+                    .toList();
+            return new KeyPage(entries, Optional.ofNullable(page.getString("next")), folders);
         });
     }
 

@@ -20,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
@@ -37,7 +38,7 @@ final class LiveView implements KeyView, WatchLoop.Sink {
     private final CallDispatcher client;
     private final ViewOptions limits;
     private final WatchLoop loop;
-    private final NavigableMap<String, KeyValue> entries = new ConcurrentSkipListMap<>();
+    private volatile NavigableMap<String, KeyValue> entries = new ConcurrentSkipListMap<>();
     /** The existing keys whose present state the current stream has reported. */
     private final Set<String> inStep = new HashSet<>();
 
@@ -113,7 +114,12 @@ final class LiveView implements KeyView, WatchLoop.Sink {
         listed = new LinkedHashMap<>();
         listedBytes = 0;
         inStep.clear();
-        return setConnected(false);
+        return wantsSnapshots() ? Future.succeededFuture() : setConnected(false);
+    }
+
+    @Override
+    public boolean wantsSnapshots() {
+        return limits.isSnapshots();
     }
 
     @Override
@@ -165,8 +171,10 @@ final class LiveView implements KeyView, WatchLoop.Sink {
                     weight(update.after().orElse(null)) - weight(update.before().orElse(null));
         }
         checkLimits(keys, bytes);
+        NavigableMap<String, KeyValue> changed = wantsSnapshots() ? new TreeMap<>(entries) : entries;
         updates.forEach(update ->
-                entries.compute(update.key(), (key, old) -> update.after().orElse(null)));
+                changed.compute(update.key(), (key, old) -> update.after().orElse(null)));
+        entries = changed;
         return tell(changeListeners, updates);
     }
 

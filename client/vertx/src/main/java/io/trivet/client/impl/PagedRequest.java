@@ -3,22 +3,12 @@ package io.trivet.client.impl;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Repeats a request with the {@code next} of each response as {@code after}, until a response has no {@code next}. */
 record PagedRequest(
-        CallDispatcher dispatcher,
-        Future<Problem> abortedBy,
-        String name,
-        HttpMethod method,
-        String path,
-        String prefix) {
-    PagedRequest {
-        Objects.requireNonNull(prefix, "prefix");
-    }
-
+        CallDispatcher dispatcher, Future<Problem> abortedBy, String name, HttpMethod method, RequestUri keys) {
     /** Adds up a field of all responses. */
     Future<Long> sum(String field) {
         AtomicLong sum = new AtomicLong();
@@ -31,7 +21,7 @@ record PagedRequest(
     }
 
     private Future<Void> from(String after, WriteCertainty certainty, Consumer<JsonObject> onPage) {
-        RequestUri uri = new RequestUri(path).with("prefix", prefix).with("after", after);
+        RequestUri uri = new RequestUri(keys.toString()).with("after", after);
         NodeRequest<JsonObject> request = new NodeRequest<>(method, uri, NodeRequest.Kind.SLOW, NodeResponse::json);
         request.certainty = certainty;
         request.abortedBy = abortedBy;

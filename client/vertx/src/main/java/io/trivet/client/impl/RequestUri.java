@@ -1,6 +1,7 @@
 package io.trivet.client.impl;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /** Builds the path and query of a request. */
 final class RequestUri {
@@ -46,6 +47,11 @@ final class RequestUri {
             at += Character.charCount(codePoint);
         }
         return value.getBytes(StandardCharsets.UTF_8);
+    }
+
+    static RequestUri ofKeys(String path, String prefix, String start, String end) {
+        Objects.requireNonNull(prefix, "prefix");
+        return new RequestUri(path).with("prefix", prefix).with("start", start).with("end", end);
     }
 
     @Override

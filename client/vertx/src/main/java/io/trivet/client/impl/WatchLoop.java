@@ -74,6 +74,11 @@ final class WatchLoop {
 
         /** A failed result ends the loop. */
         Future<Void> onInterrupted(Throwable cause);
+
+        /** If true, the sink gets a list of one moment instead of any changes. */
+        default boolean wantsSnapshots() {
+            return false;
+        }
     }
 
     WatchLoop(CallDispatcher client, String prefix, WatchOptions options, Sink sink) {
@@ -182,6 +187,10 @@ final class WatchLoop {
         }
         if (changes.isEmpty()) {
             return handleControl(frames.remove());
+        } else if (sink.wantsSnapshots()) {
+            // The next list includes all changes that have arrived.
+            frames.removeIf(frame -> CHANGES.containsKey(frame.name()));
+            return ready ? listAll() : Future.succeededFuture();
         }
         return ready || lastId != null ? sink.onChanges(changes) : Future.succeededFuture();
     }
@@ -218,7 +227,7 @@ final class WatchLoop {
     }
 
     private Future<Void> onReady(boolean resumed) {
-        boolean mustList = listsAfterGap && !resumed;
+        boolean mustList = listsAfterGap && !resumed || sink.wantsSnapshots();
         listsAfterGap = true;
         ready = true;
         connection.setPatience(PATIENCE_MILLIS);
@@ -238,9 +247,8 @@ final class WatchLoop {
     }
 
     private void listAfter(String key, Promise<Void> listed) {
-        run(KeyRequests.list(
-                        prefix,
-                        new ListOptions().setAfter(key).setValues(values).setLimit(PAGE_KEYS)))
+        ListOptions options = new ListOptions().setAfter(key).setValues(values).setLimit(PAGE_KEYS);
+        run(KeyRequests.list(prefix, options.setSnapshot(sink.wantsSnapshots())))
                 .compose(page -> sink.onListed(page.entries()).map(page.next()))
                 .onComplete(
                         next -> next.ifPresentOrElse(last -> listAfter(last, listed), listed::complete), listed::fail);
