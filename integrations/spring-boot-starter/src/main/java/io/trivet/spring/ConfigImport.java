@@ -1,8 +1,11 @@
 package io.trivet.spring;
 
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
 import io.trivet.blocking.Trivet;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.commons.logging.Log;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
@@ -61,7 +64,13 @@ final class ConfigImport
         }
         PrefixPropertySource source = new PrefixPropertySource(resource.prefix);
         try (Trivet trivet = resource.properties.toBuilder().build()) {
-            source = source.next(trivet.list(resource.prefix), malformed -> {
+            Iterable<KeyValue> entries = preferSnapshot(
+                    log,
+                    snapshot -> snapshot
+                            ? trivet.page(resource.prefix, new ListOptions().setSnapshot(true))
+                                    .entries()
+                            : trivet.list(resource.prefix));
+            source = source.next(entries, malformed -> {
                 Assert.state(resource.optional, malformed);
                 log.error(malformed);
             });
@@ -76,6 +85,20 @@ final class ConfigImport
             log.warn(message + " The application gets these properties as soon as Trivet answers.");
         }
         return new ConfigData(List.of(source));
+    }
+
+    /** A cluster has no snapshots before its upgrade from 1.0 is finalized, and none of very many keys. */
+    static <T> T preferSnapshot(Log log, Function<Boolean, T> read) {
+        try {
+            return read.apply(true);
+        } catch (TrivetException failure) {
+            if (!List.of("unknown-parameter", "upgrade-not-finalized", "content-too-large")
+                    .contains(failure.type())) {
+                throw failure;
+            }
+            log.warn("The properties of one transaction may arrive separately. " + failure.getMessage());
+            return read.apply(false);
+        }
     }
 
     /** Spring imports equal resources only once. The properties are null if Trivet is disabled. */

@@ -2,6 +2,7 @@ package io.trivet.spring;
 
 import io.trivet.api.KeyValue;
 import io.trivet.api.TrivetException;
+import io.trivet.api.ViewOptions;
 import io.trivet.blocking.BlockingView;
 import io.trivet.blocking.Trivet;
 import java.util.List;
@@ -79,7 +80,8 @@ final class ConfigRefresher implements SmartLifecycle {
     }
 
     private void follow(PrefixPropertySource imported) {
-        try (BlockingView view = trivet.view(imported.prefix())) {
+        try (BlockingView view = ConfigImport.preferSnapshot(
+                LOG, snapshots -> trivet.view(imported.prefix(), new ViewOptions().setSnapshots(snapshots)))) {
             failing.remove(imported.getName());
             refresh(imported, view);
             view.onChange((key, state) -> {

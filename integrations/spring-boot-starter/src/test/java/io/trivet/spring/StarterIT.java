@@ -9,6 +9,7 @@ import io.trivet.blocking.Trivet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,37 @@ class StarterIT {
                 "--trivet.url=http://127.0.0.1:1",
                 "--spring.config.import=trivet:config/shop/")) {
             assertEquals(Map.of(), context.getBeansOfType(Trivet.class));
+        }
+    }
+
+    @Test
+    void importsAPlainListIfTheClusterRefusesASnapshot() throws IOException {
+        List<Boolean> askedForSnapshot = new CopyOnWriteArrayList<>();
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext("/v1/kv", exchange -> {
+            boolean snapshot = exchange.getRequestURI().getQuery().contains("consistency=snapshot");
+            askedForSnapshot.add(snapshot);
+            String body = snapshot
+                    ? "{'type': 'urn:trivet:problem:upgrade-not-finalized', 'status': 409, 'detail': 'Not yet.'}"
+                    : "{'keys': [{'key': 'config/colour', 'etag': 'e', 'version': 1, 'value': {'text': 'red'}}]}";
+            exchange.getResponseHeaders()
+                    .set("Content-Type", snapshot ? "application/problem+json" : "application/json");
+            exchange.sendResponseHeaders(snapshot ? 409 : 200, body.length());
+            exchange.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        node.start();
+
+        try (ConfigurableApplicationContext context = SpringApplication.run(
+                Object.class,
+                "--spring.main.web-application-type=none",
+                "--trivet.url=http://127.0.0.1:" + node.getAddress().getPort(),
+                "--spring.config.import=trivet:config/")) {
+            assertEquals("red", context.getEnvironment().getProperty("colour"));
+            assertEquals(
+                    List.of(true, false), askedForSnapshot.stream().distinct().toList());
+        } finally {
+            node.stop(0);
         }
     }
 
