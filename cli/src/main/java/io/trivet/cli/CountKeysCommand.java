@@ -2,6 +2,7 @@ package io.trivet.cli;
 
 import io.vertx.core.json.JsonObject;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Prints the number of keys with a prefix. */
@@ -12,9 +13,12 @@ final class CountKeysCommand extends ClientCommand {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of the keys. Default: all keys.")
     private String prefix = "";
 
+    @Mixin
+    private RangeOptions range;
+
     @Override
     int run() {
-        long count = client.count(prefix).await();
+        long count = client.count(prefix, range.start, range.end).await();
         if (shared.json()) {
             streams.printJson(JsonObject.of("prefix", prefix, "count", count));
         } else {

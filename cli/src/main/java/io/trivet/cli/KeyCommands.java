@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.UUID;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -211,25 +212,29 @@ final class KeyCommands {
         @Option(names = "--dry-run", description = "With --prefix: only lists the keys.")
         private boolean dryRun;
 
+        @Mixin
+        private RangeOptions range;
+
         private int deletePrefix() {
             if (key.isEmpty() || options().getIfMatch() != null || options().getIdempotencyKey() != null) {
                 throw CliFailure.usage(
                         "--prefix must not be empty, and takes neither --if-match nor --idempotency-key.");
             }
             if (dryRun) {
-                ListOptions withoutValues = new ListOptions().setValues(false);
-                long listed = ListKeysCommand.forEachKey(client, key, withoutValues, Long.MAX_VALUE, entry -> {
-                    if (shared.json()) {
-                        streams.printJson(EntryFormat.json(entry));
-                    } else {
-                        streams.printFields(entry.key());
-                    }
-                });
+                ListOptions withoutValues = new ListOptions().setValues(false).setRange(range.start, range.end);
+                long listed =
+                        ListKeysCommand.forEachKey(client, key, withoutValues, Long.MAX_VALUE, folder -> {}, entry -> {
+                            if (shared.json()) {
+                                streams.printJson(EntryFormat.json(entry));
+                            } else {
+                                streams.printFields(entry.key());
+                            }
+                        });
                 streams.tell("Keys that would be deleted: " + listed + ". Nothing was changed.");
                 return 0;
             }
             streams.tellPerson("Deleting the keys that start with '" + PrintableText.line(key) + "' ...");
-            long deleted = client.deletePrefix(key).await();
+            long deleted = client.deletePrefix(key, range.start, range.end).await();
             return done(JsonObject.of("prefix", key, "deleted", deleted), "Deleted keys: " + deleted + ".");
         }
 
@@ -238,8 +243,8 @@ final class KeyCommands {
             if (prefix) {
                 return deletePrefix();
             }
-            if (dryRun) {
-                throw CliFailure.usage("--dry-run needs --prefix.");
+            if (dryRun || range.start != null || range.end != null) {
+                throw CliFailure.usage("--dry-run, --start and --end need --prefix.");
             }
             if (!await(client.delete(key, options()))) {
                 throw notFound();

@@ -4,9 +4,11 @@ import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.client.TrivetClient;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,6 +21,18 @@ final class ListKeysCommand extends ClientCommand {
 
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of the keys. Default: all keys.")
     private String prefix = "";
+
+    @Mixin
+    private RangeOptions range;
+
+    @Option(names = "--reverse", description = "Starts with the highest key.")
+    private boolean reverse;
+
+    @Option(names = "--delimiter", paramLabel = "TEXT", description = "Prints folders that end with this text.")
+    private String delimiter;
+
+    @Option(names = "--snapshot", description = "Lists up to 10,000 keys at one moment.")
+    private boolean snapshot;
 
     @Option(names = "--values", description = "Also prints the values.")
     private boolean values;
@@ -36,14 +50,20 @@ final class ListKeysCommand extends ClientCommand {
 
     @Override
     int run() {
-        if (limit < 1) {
-            throw CliFailure.usage("--limit must be at least 1.");
+        if (limit < 1 || snapshot && limit != Long.MAX_VALUE) {
+            throw CliFailure.usage("--limit must be at least 1, and cannot be combined with --snapshot.");
         }
         if (exact && (values || shared.json() || streams.outputIsTerminal())) {
             throw CliFailure.usage("--null needs a pipe or a file, and cannot be combined with --values or JSON.");
         }
-        ListOptions list = new ListOptions().setValues(values).setOnlyConflicts(conflicts);
-        long found = forEachKey(client, prefix, list, limit, this::print);
+        ListOptions list = new ListOptions()
+                .setValues(values)
+                .setOnlyConflicts(conflicts)
+                .setRange(range.start, range.end)
+                .setReverse(reverse)
+                .setDelimiter(delimiter)
+                .setSnapshot(snapshot);
+        long found = forEachKey(client, prefix, list, limit, this::printFolder, this::print);
         if (conflicts && found == 0) {
             SitesCommand.tryStatus(client)
                     .filter(status -> SitesCommand.hasState(status, "none"))
@@ -54,13 +74,19 @@ final class ListKeysCommand extends ClientCommand {
 
     /** Returns the number of keys. */
     static long forEachKey(
-            TrivetClient client, String prefix, ListOptions options, long limit, Consumer<KeyValue> action) {
+            TrivetClient client,
+            String prefix,
+            ListOptions options,
+            long limit,
+            Consumer<String> onFolder,
+            Consumer<KeyValue> action) {
         long left = limit;
         do {
             KeyPage page = client.list(prefix, options.setLimit((int) Math.min(left, PAGE_KEYS)))
                     .await();
+            page.folders().forEach(onFolder);
             page.entries().forEach(action);
-            left -= page.entries().size();
+            left -= page.folders().size() + page.entries().size();
             options.setAfter(page.next().orElse(null));
         } while (left > 0 && options.getAfter() != null);
         return limit - left;
@@ -75,6 +101,16 @@ final class ListKeysCommand extends ClientCommand {
             streams.printFields(entry.key(), EntryFormat.text(entry));
         } else {
             streams.printFields(entry.key());
+        }
+    }
+
+    private void printFolder(String name) {
+        if (exact) {
+            printExact(name);
+        } else if (shared.json()) {
+            streams.printJson(JsonObject.of("folder", name));
+        } else {
+            streams.printFields(name);
         }
     }
 

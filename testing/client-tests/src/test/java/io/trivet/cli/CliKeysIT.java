@@ -118,6 +118,12 @@ class CliKeysIT {
                 "tmp/a\ntmp/b\n",
                 trivet("delete --prefix tmp/ --dry-run").exits(0).out());
         assertEquals("2\n", trivet("count tmp/").out());
+        assertEquals("1\n", trivet("count tmp/ --end tmp/b").out());
+        assertEquals(
+                "tmp/\nlocks/\n",
+                trivet("list --delimiter / --reverse --snapshot").out());
+        assertEquals(
+                0, trivet("delete --prefix tmp/ --start tmp/c -o json").json().getInteger("deleted"));
         assertEquals(2, trivet("delete --prefix tmp/ -o json").json().getInteger("deleted"));
         assertEquals("1\n", trivet("count").out());
         assertEquals("Ann", trivet("locks -o json").json().getString("owner"));
@@ -171,6 +177,8 @@ class CliKeysIT {
                 "list -0",
                 "list --limit 0",
                 "delete a --dry-run",
+                "delete a --end b",
+                "list --snapshot --limit 1",
                 "delete --prefix a --if-match *",
                 "lock a --permits 0 -- true",
                 "locks --prefix a",
