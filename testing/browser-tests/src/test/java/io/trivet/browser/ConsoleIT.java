@@ -158,6 +158,18 @@ final class ConsoleIT {
     }
 
     @Test
+    @Order(5)
+    void browsesFolders() {
+        screen.showView("keys");
+        screen.openKey("tree/leaf");
+        screen.save("Create", "green", "Saved as version 1");
+        page.click("#key-list .keys button:has-text('tree/folder')");
+        assertThat(page.locator("#key-list .keys .mono")).hasText("tree/leaf");
+        page.getByText("Parent folder").click();
+        assertThat(page.locator("#key-list .keys")).containsText("tree/folder");
+    }
+
+    @Test
     @Order(6)
     void showsChangesByAnyClient() {
         screen.showView("keys");

@@ -67,7 +67,7 @@ export async function json(path, options) {
   const response = await call(path, options);
   const content = await response.json().catch(() => ({}));
   if (!response.ok) {
-    throw new Error(content.detail ?? `The controller responded with status ${response.status}.`);
+    throw Object.assign(new Error(content.detail ?? `The controller responded with status ${response.status}.`), { status: response.status });
   }
   return content;
 }

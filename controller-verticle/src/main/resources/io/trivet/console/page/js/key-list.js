@@ -1,4 +1,4 @@
-// Lists keys by prefix. Hides the keys of the console's probe clients, unless the user searches for them.
+// Lists keys and folders by prefix. Hides the keys of the console's probe clients, unless the user searches for them.
 
 import { json } from "./api.js";
 import { h, show } from "./dom.js";
@@ -18,13 +18,14 @@ export function keyList(store, root, onChoose) {
   const list = h("ul", { class: "keys" });
   const note = h("p", { class: "soft small", role: "status" });
   const more = h("button", { type: "button", hidden: true }, "More");
+  const up = h("button", { type: "button", hidden: true, onclick: () => enter(parent()) }, "Parent folder");
   let next;
   let latestRequest = 0;
 
   show(root,
     h("form", { class: "line", onsubmit: open }, h("label", { for: "new-key" }, "Open a key"), keyInput, h("button", {}, "Open")),
     h("form", { class: "line", onsubmit: find }, h("label", { for: "prefix" }, "Find keys"), input, h("button", {}, "Find")),
-    filter, list, more, note);
+    filter, up, list, more, note);
   store.on(["sites"], () => {
     filter.hidden = store.get("sites").plan === undefined && !conflicts.checked;
   });
@@ -48,9 +49,25 @@ export function keyList(store, root, onChoose) {
     return load();
   }
 
+  function parent() {
+    return input.value.replace(/[^/]*\/?$/, "");
+  }
+
+  function enter(prefix) {
+    input.value = prefix;
+    input.focus();
+    return load();
+  }
+
+  /** A cluster has no folders until its upgrade from 1.0 is finalized. */
+  function withFolders(query) {
+    return json(`/v1/kv?${query}&delimiter=/`).catch((failure) => (failure.status === 409 ? json(`/v1/kv?${query}`) : Promise.reject(failure)));
+  }
+
   /** Only the latest request is shown, so that concurrent requests do not list a key twice. */
   async function load(after, pages = MAX_SKIPPED_PAGES) {
     const requestNumber = ++latestRequest;
+    up.hidden = !input.value.includes("/") || !may(store, "read", parent());
     if (!may(store, "read", input.value)) {
       const { read } = store.get("user");
       show(list);
@@ -66,11 +83,12 @@ export function keyList(store, root, onChoose) {
       query.set("conflicts", "true");
     }
     try {
-      const page = await json(`/v1/kv?${query}`);
+      const page = await (conflicts.checked ? json(`/v1/kv?${query}`) : withFolders(query));
       if (requestNumber !== latestRequest) {
         return;
       }
-      const visible = page.keys.filter(({ key }) => !key.startsWith(PROBE_PREFIX) || input.value.startsWith(PROBE_PREFIX.slice(0, -1)));
+      const entries = [...(page.folders ?? []).map((key) => ({ key, folder: true })), ...page.keys];
+      const visible = entries.filter(({ key }) => !key.startsWith(PROBE_PREFIX) || input.value.startsWith(PROBE_PREFIX.slice(0, -1)));
       show(list, after === undefined ? [] : [...list.children], visible.map(item));
       next = page.next;
       more.hidden = next === undefined;
@@ -89,9 +107,9 @@ export function keyList(store, root, onChoose) {
     }
   }
 
-  function item({ key, version, size, conflicts: others }) {
-    const detail = others === undefined ? `version ${version}, ${formatSize(size)}` : `${others + 1} versions`;
-    return h("li", {}, h("button", { type: "button", onclick: () => onChoose(key) },
+  function item({ key, folder, version, size, conflicts: others }) {
+    const detail = folder ? "folder" : others === undefined ? `version ${version}, ${formatSize(size)}` : `${others + 1} versions`;
+    return h("li", {}, h("button", { type: "button", onclick: () => (folder ? enter(key) : onChoose(key)) },
       h("span", { class: "mono" }, key), h("span", { class: "soft small" }, detail)));
   }
 
