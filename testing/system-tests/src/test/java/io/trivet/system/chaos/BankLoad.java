@@ -30,7 +30,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Moves money between accounts with transactions, and checks their sum with transactions that read all of them. */
+/** Moves money between accounts with transactions, and checks their sum with reading transactions and snapshots. */
 final class BankLoad {
     private static final int CLIENTS = 8;
     private static final long TRANSFER_PAUSE_MILLIS = 10;
@@ -49,15 +49,16 @@ final class BankLoad {
     private final Map<Kind, Integer> transfers = new EnumMap<>(Kind.class);
     private int replays;
     private int reads;
+    private int snapshots;
     private int failedReads;
     private volatile boolean running = true;
 
     /** @param replays the confirmed transfers whose response came from a retry */
-    record Counts(int transfers, int replays, int unknown, int notDone, int reads, int failedReads) {
+    record Counts(int transfers, int replays, int unknown, int notDone, int reads, int snapshots, int failedReads) {
         @Override
         public String toString() {
-            return "%,d transfers (%d replayed), %d unknown, %d not done; %,d reads of all accounts, %d failed"
-                    .formatted(transfers, replays, unknown, notDone, reads, failedReads);
+            return "%,d transfers (%d replayed), %d unknown, %d not done; %,d reads and %,d snapshots, %d failed"
+                    .formatted(transfers, replays, unknown, notDone, reads, snapshots, failedReads);
         }
     }
 
@@ -79,6 +80,7 @@ final class BankLoad {
                 started.add(repeat(TRANSFER_PAUSE_MILLIS + pauseMillis, client::transfer));
             }
             started.add(repeat(READ_PAUSE_MILLIS, this::checkSum));
+            started.add(repeat(READ_PAUSE_MILLIS, this::checkSnapshot));
             return started;
         }));
     }
@@ -111,6 +113,7 @@ final class BankLoad {
                 transfers.getOrDefault(Kind.UNKNOWN, 0),
                 transfers.getOrDefault(Kind.NOT_DONE, 0),
                 reads,
+                snapshots,
                 failedReads));
     }
 
@@ -123,6 +126,7 @@ final class BankLoad {
     Map<String, String> verify() {
         // Successful reads do not prove that writes are available.
         await("writing all accounts", () -> addToAll(0));
+        await("listing all accounts", () -> checkSnapshot().map(BankLoad::requireDone));
         List<String> counters = ledger.counters();
         await("reading the counters", () -> ParallelJobs.run(counters.size(), CLIENTS, i -> verify(counters.get(i))));
         Map<String, Long> balances =
@@ -145,6 +149,20 @@ final class BankLoad {
             if (completion.kind() == Kind.DONE) {
                 BankLedger.checkSum("A read through " + completion.through(), numbers(completion));
                 reads++;
+            } else {
+                failedReads++;
+            }
+            return completion;
+        });
+    }
+
+    private Future<Completion> checkSnapshot() {
+        String uri = "/v1/kv?consistency=snapshot&values=true&prefix=" + BankLedger.ACCOUNT_PREFIX;
+        Sender through = longTimeout.at(longTimeout.ports().at(random.nextInt()));
+        return new RetriedOperation(through, Request.get(uri)).run().map(completion -> {
+            if (completion.kind() == Kind.DONE) {
+                BankLedger.checkSum("A snapshot through " + completion.through(), numbers(completion));
+                snapshots++;
             } else {
                 failedReads++;
             }
@@ -192,13 +210,13 @@ final class BankLoad {
     /** Returns the values of the keys that exist. */
     private static Map<String, Long> numbers(Completion completion) {
         Map<String, Long> numbers = new HashMap<>();
-        new JsonObject(completion.answer().content())
-                .getJsonArray("results").stream()
-                        .map(JsonObject.class::cast)
-                        .filter(result -> result.getInteger("status") == 200)
-                        .forEach(result -> numbers.put(
-                                result.getString("key"),
-                                Long.valueOf(result.getJsonObject("value").getString("text"))));
+        JsonObject json = new JsonObject(completion.answer().content());
+        json.getJsonArray("results", json.getJsonArray("keys")).stream()
+                .map(JsonObject.class::cast)
+                .filter(result -> result.containsKey("value"))
+                .forEach(result -> numbers.put(
+                        result.getString("key"),
+                        Long.valueOf(result.getJsonObject("value").getString("text"))));
         return numbers;
     }
 
