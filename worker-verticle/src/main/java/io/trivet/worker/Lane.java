@@ -1,5 +1,8 @@
 package io.trivet.worker;
 
+import java.nio.ByteBuffer;
+import io.trivet.core.consensus.leader.LaneResources;
+import io.trivet.core.consensus.cache.RowArena;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.StepClient;
@@ -34,6 +37,10 @@ final class Lane {
     private final LaneEnvironment environment;
     private final LaneReplicaClient replicaClient;
     private final DiskErrors diskErrors;
+
+/** Its memory outlives a connection, because Java frees such buffers late. Its rows end with their leaders. */
+private final RowArena packedRows;
+
     private final SecureRandom random = new SecureRandom();
     private Optional<Connection> connection = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
@@ -46,6 +53,7 @@ final class Lane {
     Lane(LaneEnvironment environment, LaneReplicaClient replicaClient) {
         this.environment = environment;
         this.replicaClient = replicaClient;
+this.packedRows = new RowArena(environment.tuning().consensus().limits().cache().packedBytes(), ByteBuffer::allocateDirect);
         this.diskErrors = new DiskErrors(environment.storeContext().scheduler());
     }
 
@@ -113,7 +121,7 @@ final class Lane {
                 () -> Math.max(environment.tuning().stallMillis(), replicaClient.expectedCommitMillis()),
                 current);
         current.monitor = Optional.of(monitor);
-        LaneReplicas.open(replicaEnvironment(worker), monitor, environment::owns)
+        LaneReplicas.open(new LaneResources(replicaEnvironment(worker), packedRows), monitor, environment::owns)
                 .onSuccess(replicas -> {
                     if (isCurrent(current)) {
                         current.replicas = Optional.of(replicas);

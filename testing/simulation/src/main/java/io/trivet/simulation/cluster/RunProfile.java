@@ -104,8 +104,8 @@ public record RunProfile(
         int ids = random.oneIn(3) ? random.between(1, 3) : random.between(4, 16);
         int cachedKeys = random.between(1, 6);
         int page = random.between(2, 6);
-        // Some runs have room for one or two packed rows. The others drop evicted rows at once.
-        long packed = page % 2 == 0 ? 500 : 0;
+        // Some runs have room for a few packed rows. The others drop evicted rows at once.
+        long packed = page % 2 == 0 ? 1_200 : 0;
         return new ConsensusSettings(
                 times,
                 new ConsensusSettings.Limits(

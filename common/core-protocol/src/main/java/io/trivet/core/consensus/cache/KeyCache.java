@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * A leader's LRU cache of keys, each with its {@link KeyQueue}. Evicted rows move to a more compact second level,
  * {@link PackedRows}, before they are dropped.
  *
- * <p>A new key is on probation, and is dropped early unless it is used again. Otherwise the keys of a large data set
+ * <p>A new key is on probation, and is packed early unless it is used again. Otherwise the keys of a large data set
  * would displace the hot keys. They would also live long enough to fill the old generation of the heap.
  */
 public final class KeyCache implements KeyQueue.Cache {
@@ -50,12 +50,12 @@ public final class KeyCache implements KeyQueue.Cache {
     private final PackedRows packed;
     private long bytes;
 
-    public KeyCache(KeyContext context, KeyCacheBudget budget) {
+    public KeyCache(KeyContext context, KeyCacheBudget budget, RowArena arena) {
         this.context = context;
         this.leadership = context.leadership();
         this.budget = budget;
         this.limits = leadership.settings().limits().cache();
-        this.packed = new PackedRows(leadership, budget);
+        this.packed = new PackedRows(leadership, arena);
     }
 
     public KeyQueue get(Bytes key) {
@@ -63,9 +63,7 @@ public final class KeyCache implements KeyQueue.Cache {
         if (queue == null) {
             queue = new KeyQueue(context, this, key);
             packed.unpack(queue);
-            if (!queue.chosenRow().isKnown() && !budget.wasDropped(key)) {
-                startProbation(queue);
-            }
+            startProbation(queue);
             evictIfNeeded(1);
             queues.put(key, queue);
         } else {
@@ -116,7 +114,7 @@ public final class KeyCache implements KeyQueue.Cache {
             if (mayEvict(eldest)) {
                 queues.remove(eldest.key());
                 onEvicted(eldest);
-                budget.onDropped(eldest.key());
+                
             }
         }
     }
@@ -132,7 +130,6 @@ public final class KeyCache implements KeyQueue.Cache {
             if (mayEvict(queue)) {
                 eldest.remove();
                 onEvicted(queue);
-                pack(queue);
             }
         }
     }
@@ -152,6 +149,7 @@ public final class KeyCache implements KeyQueue.Cache {
         }
         onProbation.remove(queue);
         addBytes(-queue.chosenRow().valueBytes());
+pack(queue);
     }
 
     private void evictIfNeeded(int newKeys) {

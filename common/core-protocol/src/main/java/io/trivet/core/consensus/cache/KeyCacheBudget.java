@@ -2,8 +2,6 @@ package io.trivet.core.consensus.cache;
 
 import io.trivet.core.consensus.key.ValueMemory;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,21 +11,17 @@ import java.util.Set;
  * use cannot be evicted, so loading stops at twice the limit. Packed rows have a separate limit.
  */
 public final class KeyCacheBudget implements ValueMemory {
-    private static final int DROPPED_KEYS = 1 << 16;
+    
 
     private final long maxBytes;
-    private final long maxPackedBytes;
+    
     private final Set<KeyCache> caches = new LinkedHashSet<>();
     private long cachedBytes;
     private long reservedBytes;
-    private int packingCaches;
-
-    /** The hashes of keys that were recently dropped after their probation. Empty until the first. */
-    private int[] dropped = {};
-
-    public KeyCacheBudget(ConsensusSettings.Cache limits) {
+    
+public KeyCacheBudget(ConsensusSettings.Cache limits) {
         this.maxBytes = limits.laneBytes();
-        this.maxPackedBytes = limits.packedBytes();
+        
     }
 
     void addBytes(KeyCache cache, long bytes) {
@@ -86,30 +80,5 @@ public final class KeyCacheBudget implements ValueMemory {
         reservedBytes -= bytes;
     }
 
-    void onDropped(Bytes key) {
-        if (dropped.length == 0) {
-            dropped = new int[DROPPED_KEYS];
-        }
-        long hash = KeyHash.hash(key.array());
-        dropped[(int) hash & DROPPED_KEYS - 1] = (int) (hash >>> Short.SIZE);
-    }
-
-    /** A key that returns this soon is worth caching. The answer is only a hint. */
-    boolean wasDropped(Bytes key) {
-        long hash = KeyHash.hash(key.array());
-        return dropped.length > 0 && dropped[(int) hash & DROPPED_KEYS - 1] == (int) (hash >>> Short.SIZE);
-    }
-
-    /** The caches that currently have packed rows get equal shares. */
-    long packedBytesPerCache() {
-        return maxPackedBytes / Math.max(1, packingCaches);
-    }
-
-    void addPackingCache() {
-        packingCaches++;
-    }
-
-    void removePackingCache() {
-        packingCaches--;
-    }
+    
 }

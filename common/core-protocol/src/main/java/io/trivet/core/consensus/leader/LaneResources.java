@@ -1,5 +1,7 @@
 package io.trivet.core.consensus.leader;
 
+import java.nio.ByteBuffer;
+import io.trivet.core.consensus.cache.RowArena;
 import io.trivet.core.consensus.cache.KeyCacheBudget;
 import io.trivet.core.consensus.election.ReadConfirmationBatcher;
 import io.trivet.core.consensus.key.LargeLockThrottle;
@@ -11,16 +13,21 @@ public record LaneResources(
         ReplicaEnvironment env,
         ReadConfirmationBatcher confirmations,
         ScanPacer scans,
-        KeyCacheBudget cacheBudget,
+        KeyCacheBudget cacheBudget, RowArena packedRows,
         LargeLockThrottle largeLocks) {
 
-    public LaneResources(ReplicaEnvironment env) {
+    /** Keeps the packed rows on the heap, which suits a small cache. */
+public LaneResources(ReplicaEnvironment env) {
+this(env, new RowArena(env.settings().limits().cache().packedBytes(), ByteBuffer::allocate));
+}
+
+public LaneResources(ReplicaEnvironment env, RowArena packedRows) {
         this(
                 env,
                 new ReadConfirmationBatcher(env),
                 new ScanPacer(
                         env.scheduler(), env.settings().times().maintenance().scrubs()),
                 new KeyCacheBudget(env.settings().limits().cache()),
-                new LargeLockThrottle(env.scheduler()));
+                packedRows, new LargeLockThrottle(env.scheduler()));
     }
 }

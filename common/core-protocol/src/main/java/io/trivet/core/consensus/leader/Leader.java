@@ -47,7 +47,7 @@ public final class Leader {
         FinishedOperations finished = new FinishedOperations();
         KeyContext keys = new KeyContext(
                 leadership, confirmation, sent, intents, finished, sharing, lane.largeLocks(), lane.cacheBudget());
-        this.cache = new KeyCache(keys, lane.cacheBudget());
+        this.cache = new KeyCache(keys, lane.cacheBudget(), lane.packedRows());
         this.intake = new OperationIntake(leadership, cache, finished);
         this.scans = lane.scans();
         this.maintenance = new LeaderMaintenance(leadership, cache, sent, sharing, scans);

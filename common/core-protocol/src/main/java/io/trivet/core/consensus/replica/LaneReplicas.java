@@ -37,22 +37,24 @@ public final class LaneReplicas {
     private Optional<ClusterMap> map = Optional.empty();
     private boolean closed;
 
-    private LaneReplicas(
-            ReplicaEnvironment env,
+    private LaneReplicas(LaneResources lane,
             ReplicaStorage storage,
             IntPredicate belongsToLane,
             Map<Integer, AcceptorState> recovered) {
-        this.env = env;
+        this.env = lane.env();
         this.storage = storage;
         this.belongsToLane = belongsToLane;
-        this.lane = new LaneResources(env);
+        this.lane = lane;
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 
-    /** Recovers the durable promises and configs. */
-    public static Future<LaneReplicas> open(
-            ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
-        return storage.recover().map(recovered -> new LaneReplicas(env, storage, belongsToLane, recovered));
+    public static Future<LaneReplicas> open(ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
+return open(new LaneResources(env), storage, belongsToLane);
+}
+
+/** Recovers the durable promises and configs. */
+    public static Future<LaneReplicas> open(LaneResources lane, ReplicaStorage storage, IntPredicate belongsToLane) {
+        return storage.recover().map(recovered -> new LaneReplicas(lane, storage, belongsToLane, recovered));
     }
 
     private PartitionReplica replica(int partition) {
