@@ -217,7 +217,7 @@ final class Lane {
         connection.filter(current -> !current.probing).ifPresent(current -> {
             current.probing = true;
             current.store
-                    .checkFence()
+                    .queryFence()
                     .onFailure(cause -> onStoreLost(current, cause))
                     .onComplete(answer -> current.probing = false);
         });

@@ -1,5 +1,6 @@
 package io.trivet.postgres;
 
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,12 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The server in a worker's {@code DATA_DIR}. It has only a Unix socket, belongs to one process, and stops when that
  * process ends. All methods block, and fail with {@link PostgresException}.
  */
 public final class OwnPostgres implements AutoCloseable {
+    /** This setting of the server is true if the lock on its database lasts as long as the process that holds the lock. */
+    public static final String LOCKED_SETTING = "trivet.locked";
+
     private static final long MAX_LOG_BYTES = 1 << 20;
 
     /** Less than one WAL file. */
@@ -36,14 +41,17 @@ public final class OwnPostgres implements AutoCloseable {
     /** The shell's input ends when this JVM exits, even after SIGKILL. */
     private static final String STOP_AT_EXIT = "trap '' HUP INT TERM; read -r line; kill -s INT \"$0\"";
 
+    /** A lock on a network file system can expire while its holder is alive. */
+    private static final Set<String> LOCAL_FILE_SYSTEMS =
+            Set.of("apfs", "btrfs", "ext4", "overlay", "tmpfs", "xfs", "zfs");
+
     private final DataDirectory files;
-    private final FileChannel lock;
+    private final Map<Path, FileChannel> locks = new HashMap<>();
     private Optional<Process> exitWatcher = Optional.empty();
     private long logOffset;
 
-    private OwnPostgres(Path dataDir, FileChannel lock) {
+    private OwnPostgres(Path dataDir) {
         this.files = new DataDirectory(home(dataDir));
-        this.lock = lock;
     }
 
     /** The directory of the database and of its socket. The parent may be a mount point, or hold old databases. */
@@ -60,20 +68,47 @@ public final class OwnPostgres implements AutoCloseable {
 
     /** Takes the directory for this process, and stops a server that an earlier process has left running. */
     public static OwnPostgres lock(Path dataDir) {
-        OwnPostgres locked = PostgresException.wrapIo("Cannot use the directory " + dataDir, () -> {
-            FileChannel lock = FileChannel.open(
-                    Files.createDirectories(home(dataDir)).resolveSibling("lock"),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    LinkOption.NOFOLLOW_LINKS);
-            if (lock.tryLock() == null) {
-                lock.close();
-                throw new PostgresException("Another process of Trivet uses " + dataDir + ". Stop that process first.");
-            }
-            return new OwnPostgres(dataDir.toRealPath(), lock);
+        return PostgresException.wrapIo("Cannot use the directory " + dataDir, () -> {
+            Files.createDirectories(home(dataDir));
+            OwnPostgres postgres = new OwnPostgres(dataDir.toRealPath());
+            postgres.lockFile(dataDir.resolve("lock"));
+            postgres.lockDatabase();
+            postgres.stop();
+            return postgres;
         });
-        locked.stop();
-        return locked;
+    }
+
+    /**
+     * An operator may delete the file {@code lock}, but no database works without its control file. Never open that file elsewhere in this process, because closing any descriptor of a file releases the lock (F11).
+     */
+    private void lockDatabase() {
+        Path controlFile = files.data().resolve("global/pg_control");
+        if (Files.exists(controlFile) && !locks.containsKey(controlFile)) {
+            lockFile(controlFile);
+        }
+    }
+
+    private void lockFile(Path file) {
+        locks.put(file, PostgresException.wrapIo("Cannot lock " + file, () -> {
+            FileChannel channel = FileChannel.open(
+                    file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+            if (channel.tryLock() == null) {
+                channel.close();
+                throw new PostgresException(
+                        "Another process of Trivet uses " + files.home().getParent() + ". Stop that process first.");
+            }
+            return channel;
+        }));
+    }
+
+    private boolean isOnLocalDisk() {
+        try {
+            return LOCAL_FILE_SYSTEMS.contains(
+                    Files.getFileStore(Files.exists(files.data()) ? files.data() : files.home())
+                            .type());
+        } catch (IOException unknownMountPoint) {
+            return false;
+        }
     }
 
     /** Creates the database if there is none, and returns the binaries once the server accepts connections. */
@@ -81,6 +116,7 @@ public final class OwnPostgres implements AutoCloseable {
         stop();
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.putAll(moreSettings);
+        settings.put(LOCKED_SETTING, Boolean.toString(isOnLocalDisk()));
         PostgresServer server = PostgresServer.in(files.home(), settings);
         PostgresBinaries binaries = binaries(files.home().getParent());
         try {
@@ -92,6 +128,7 @@ public final class OwnPostgres implements AutoCloseable {
                             + " is full. Enlarge the disk, or delete files outside DATA_DIR.")
                     : failure;
         }
+        lockDatabase();
         exitWatcher = server.process()
                 .map(running -> SystemCommand.of("sh", "-c", STOP_AT_EXIT, Long.toString(running.pid()))
                         .start("Cannot watch PostgreSQL"));
@@ -136,9 +173,9 @@ public final class OwnPostgres implements AutoCloseable {
     @Override
     public void close() {
         stop();
-        PostgresException.wrapIo("Cannot release " + files.home(), () -> {
+        locks.forEach((file, lock) -> PostgresException.wrapIo("Cannot release " + file, () -> {
             lock.close();
             return lock;
-        });
+        }));
     }
 }

@@ -11,6 +11,7 @@ import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +60,7 @@ class OneProgramIT {
         await(() -> send("PUT", "/v1/kv/plum", "ripe").statusCode() < 300);
 
         assertExits(15, "Another process of Trivet uses " + dataDir, start(1, dataDir.toString()));
+        readsNeedNoPostgres();
         assertExits(0, "The settings are valid", start(0, dataDir.toString(), "--check"));
 
         for (int crashes = 1; crashes <= 2; crashes++) {
@@ -67,6 +70,8 @@ class OneProgramIT {
             awaitValue();
         }
         assertTrue(send("GET", "/metrics", "").body().matches("(?s).*trivet_postgres_recent_crashes\\S+ [2-9].*"));
+
+        aFrozenNodeKeepsItsDatabase(node);
 
         node.destroyForcibly();
         await(() -> !postgres().isRunning());
@@ -80,6 +85,34 @@ class OneProgramIT {
 
         Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
         assertExits(2, "PostgreSQL 13, which is not installed", start(0, dataDir.toString(), "--check"));
+    }
+
+    private void readsNeedNoPostgres() {
+        await(() -> {
+            awaitValue();
+            postgres().pause();
+            try {
+                return send("GET", "/v1/kv/plum", "").body().equals("ripe");
+            } finally {
+                postgres().unpause();
+            }
+        });
+    }
+
+    /** The node would confirm reads from memory when it resumes, so no other process may take over (F11). */
+    private void aFrozenNodeKeepsItsDatabase(Process node) throws IOException {
+        ProcessControl frozen = new ProcessControl(node.pid(), "java");
+        Optional<ProcessControl> server = postgres().process();
+        frozen.pause();
+        try {
+            await(frozen::isPaused);
+            Files.delete(dataDir.resolve("lock"));
+            assertExits(15, "Another process of Trivet uses " + dataDir, start(1, dataDir.toString()));
+            assertEquals(server, postgres().process());
+        } finally {
+            frozen.unpause();
+        }
+        awaitValue();
     }
 
     @Test

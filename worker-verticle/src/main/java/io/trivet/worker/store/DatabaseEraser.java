@@ -43,7 +43,7 @@ public final class DatabaseEraser {
     private static Future<DatabaseEraser> lockAndRead(PgConnection connection, StoreSettings.Database settings) {
         String empty = "the schema '" + settings.schema() + "' has no tables of a worker. If the settings are right,"
                 + " start the worker, and the other workers will fill it";
-        return PostgresServerCheck.requireDurability(connection, settings)
+        return PostgresServerCheck.requireSafe(connection, settings)
                 .compose(checked -> DatabaseSchema.hasTables(connection))
                 .compose(exists -> require(exists, empty))
                 .compose(exists -> OldSessionTerminator.tryLock(connection))

@@ -49,6 +49,7 @@ final class LaneConnector {
     /** The connections, prepared statements and initial state of a new {@link PostgresStore}. */
     record Connected(
             Fence fence,
+            boolean locked,
             List<PgConnection> connections,
             Map<String, PreparedStatement> commits,
             Map<String, PreparedStatement> reads,
@@ -68,7 +69,7 @@ final class LaneConnector {
     }
 
     private Future<Connected> connect(PgConnection commits) {
-        return PostgresServerCheck.requireDurability(commits, context.settings().database())
+        return PostgresServerCheck.requireSafe(commits, context.settings().database())
                 .compose(checked -> LineageQuery.requireSameDatabase(commits, known))
                 .compose(own -> PromotedDatabaseCheck.require(
                         commits, context.settings().database()))
@@ -77,10 +78,11 @@ final class LaneConnector {
                 .compose(checked -> Fence.raise(commits, lane))
                 .compose(fence -> LineageQuery.requireSameDatabase(commits, known)
                         .compose(own -> new LogTable(lane, commits::preparedQuery).recover(fence.commitCount()))
-                        .compose(recovered -> prepare(commits, fence)));
+                        .compose(recovered -> PostgresServerCheck.isLocked(commits))
+                        .compose(locked -> prepare(commits, fence, locked)));
     }
 
-    private Future<Connected> prepare(PgConnection commits, Fence fence) {
+    private Future<Connected> prepare(PgConnection commits, Fence fence, boolean locked) {
         Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
         Future<Map<String, PreparedStatement>> forReads =
                 openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS);
@@ -94,6 +96,7 @@ final class LaneConnector {
                         .apply(List.of(FencedQuery.NO_ARGUMENT)))
                 .map(acceptorStates -> new Connected(
                         fence,
+                        locked,
                         List.copyOf(opened),
                         forCommits.result(),
                         forReads.result(),

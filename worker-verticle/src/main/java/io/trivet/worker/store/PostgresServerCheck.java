@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.postgres.OwnPostgres;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -12,6 +13,9 @@ import org.slf4j.LoggerFactory;
 /** Checks that a PostgreSQL server has a supported version, commits durably and has free disk space. */
 final class PostgresServerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresServerCheck.class);
+    /** Marks the sessions of a process with {@code DATA_DIR}, which locks the database before it changes anything. */
+    static final String LOCK_HOLDER_SETTING = "trivet.lock_holder";
+
     private static final int OLDEST = 14;
     private static final int NEWEST_TESTED = 18;
     private static final int PER_MAJOR = 10_000;
@@ -23,7 +27,9 @@ final class PostgresServerCheck {
               current_setting('synchronous_commit') as synchronous_commit,
               current_setting('zero_damaged_pages') as zero_damaged_pages,
               pg_is_in_recovery() as standby,
-              set_config('synchronous_commit', current_setting('synchronous_commit'), false) as held""";
+                   current_setting('%s', true) is not distinct from 'true' as locked,
+                   current_setting('%s', true) is not null as lock_holder,
+              set_config('synchronous_commit', current_setting('synchronous_commit'), false) as held""".formatted(OwnPostgres.LOCKED_SETTING, LOCK_HOLDER_SETTING);
 
     /**
      * Writes 2 MB to a file that the rollback removes. A new table cannot conflict with the locks of a running dump. A
@@ -40,12 +46,12 @@ final class PostgresServerCheck {
     private PostgresServerCheck() {}
 
     /**
-     * Fails if the server can lose commits, unless that is allowed. Also pins the session's {@code synchronous_commit},
+     * Fails if another node has locked the server, or if the server can lose commits and that is not allowed. Also pins the session's {@code synchronous_commit},
      * because the server's configuration may change later.
      *
      * @return the unsafe settings that were tolerated
      */
-    static Future<List<String>> requireDurability(PgConnection connection, StoreSettings.Database database) {
+    static Future<List<String>> requireSafe(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(READ_SETTINGS)
                 .execute()
@@ -65,6 +71,12 @@ final class PostgresServerCheck {
                     Kind.STATEMENT_FAILED,
                     "the PostgreSQL server is a read-only standby. Promote it, or set POSTGRES_HOST to the primary");
         }
+        if (settings.getBoolean("locked") && !settings.getBoolean("lock_holder")) {
+            throw new StoreException(
+                    Kind.UNSUPPORTED,
+                    "this PostgreSQL belongs to a node with DATA_DIR. Nothing was changed."
+                            + " Set DATA_DIR instead of POSTGRES_HOST, or name another server");
+        }
         List<String> unsafeSettings = unsafeSettings(settings, database);
         if (!unsafeSettings.isEmpty() && !database.allowDataLoss()) {
             throw new StoreException(
@@ -74,6 +86,14 @@ final class PostgresServerCheck {
                             + " set POSTGRES_ALLOW_DATA_LOSS=true.");
         }
         return unsafeSettings;
+    }
+
+    /** Whether {@link #requireSafe} keeps all other processes away from this server (F11). */
+    static Future<Boolean> isLocked(PgConnection connection) {
+        return connection
+                .query(READ_SETTINGS)
+                .execute()
+                .map(found -> found.iterator().next().getBoolean("locked"));
     }
 
     static boolean isTested(Row settings) {

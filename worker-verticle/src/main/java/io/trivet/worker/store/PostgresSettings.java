@@ -117,8 +117,9 @@ public final class PostgresSettings {
 
     /** Returns the options that need no file. The empty password replaces the driver's default password. */
     PgConnectOptions options() {
-        return new PgConnectOptions()
-                .setHost(
+        PgConnectOptions options = new PgConnectOptions();
+        dataDir().ifPresent(own -> options.addProperty(PostgresServerCheck.LOCK_HOLDER_SETTING, "true"));
+        return options.setHost(
                         dataDir().map(own -> OwnPostgres.home(own).toString()).orElse(configuration.get(POSTGRES_HOST)))
                 .setPort(configuration.get(POSTGRES_PORT))
                 .setDatabase(configuration.get(POSTGRES_DATABASE))

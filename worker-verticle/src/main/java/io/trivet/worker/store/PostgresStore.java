@@ -8,6 +8,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -40,6 +41,7 @@ public final class PostgresStore implements ReplicaStorage {
     private final int lanes;
     private final List<PgConnection> connections;
     private final Fence fence;
+    private final boolean locked;
     private final StoreQueries queries;
     private final CommitPipeline pipeline;
     private final AcceptorStateTable acceptorStates;
@@ -49,6 +51,7 @@ public final class PostgresStore implements ReplicaStorage {
     private final LogMover mover;
     private Optional<StoreException> failure = Optional.empty();
     private long savedMapVersion;
+    private int savedClusterVersion;
 
     private PostgresStore(StoreContext context, int lane, int lanes, LaneConnector.Connected connected) {
         this.context = context;
@@ -56,6 +59,7 @@ public final class PostgresStore implements ReplicaStorage {
         this.lanes = lanes;
         this.connections = connected.connections();
         this.fence = connected.fence();
+        this.locked = connected.locked();
         this.queries = new StoreQueries(connected, context, this::fail);
         this.pipeline = new CommitPipeline(connected.commits(), fence, context, this::fail);
         this.unsettled = new UnsettledKeys(
@@ -149,7 +153,12 @@ public final class PostgresStore implements ReplicaStorage {
             Optional<ClusterMap> unsaved = map.filter(newest -> newest.version() > savedMapVersion);
             SaveClusterStateStatement statement = new SaveClusterStateStatement(unsaved, List.copyOf(seen));
             pipeline.add(statement);
-            return statement.done().onSuccess(done -> unsaved.ifPresent(saved -> savedMapVersion = saved.version()));
+            return statement
+                    .done()
+                    .onSuccess(done -> unsaved.ifPresent(saved -> {
+                        savedMapVersion = saved.version();
+                        savedClusterVersion = saved.clusterVersion();
+                    }));
         });
     }
 
@@ -210,8 +219,14 @@ public final class PostgresStore implements ReplicaStorage {
         return saveLastSeen(Optional.of(map), List.of());
     }
 
+    /** Needs no query if no other process can raise the fence (F11). Release 1.0.0 ignores the lock on the database. */
     @Override
     public Future<Void> checkFence() {
+        boolean exclusive = locked && savedClusterVersion >= Release.SECOND_CLUSTER_VERSION;
+        return exclusive ? unlessFailed(Future::succeededFuture) : queryFence();
+    }
+
+    public Future<Void> queryFence() {
         return unlessFailed(queries::checkFence);
     }
 

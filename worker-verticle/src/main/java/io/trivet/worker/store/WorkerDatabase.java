@@ -65,7 +65,7 @@ public final class WorkerDatabase {
     private static Future<StartState> start(StoreContext context, PgConnection connection, int lanes) {
         WorkerStartupTransaction startup = new WorkerStartupTransaction(connection, lanes);
         StoreSettings.Database settings = context.settings().database();
-        return PostgresServerCheck.requireDurability(connection, settings)
+        return PostgresServerCheck.requireSafe(connection, settings)
                 .onSuccess(WorkerDatabase::warn)
                 .compose(checked -> PostgresServerCheck.warnWithoutChecksums(connection))
                 .compose(checked -> DatabaseSchema.createSchemaIfMissing(connection, settings.schema()))

@@ -32,6 +32,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.simulation.world.SimStore;
+import io.trivet.simulation.world.SimStoreOptions;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -72,8 +73,13 @@ final class SimLane implements StallDetectingStorage.Listener {
     }
 
     private SimStore newStore() {
+        SimStoreOptions options = cluster.storeOptions();
         return new SimStore(
-                process.node().database(), index, process.time(), cluster.latency(), cluster.storeOptions());
+                process.node().database(),
+                index,
+                process.time(),
+                cluster.latency(),
+                process.node().locksDatabase() ? options.confirmingFromMemory() : options);
     }
 
     void connect(Consumer<SimLane> then) {

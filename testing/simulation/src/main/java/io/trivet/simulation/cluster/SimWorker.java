@@ -44,7 +44,7 @@ final class SimWorker {
 
     /** Starts a new process. An existing process keeps running until it notices that it was replaced. */
     void start() {
-        if (retired) {
+        if (retired || locksDatabase() && isRunning()) {
             return;
         }
         cluster.trace().add(() -> this + " starts");
@@ -52,6 +52,11 @@ final class SimWorker {
         process = Optional.of(
                 new SimWorkerProcess(cluster, this, time, cluster.random().nextLong() | 1));
         process.get().start();
+    }
+
+    /** Some workers have {@code DATA_DIR}. They never have two processes, and confirm from memory (F11). */
+    boolean locksDatabase() {
+        return number % 3 == 2;
     }
 
     /** The next process runs this release. */

@@ -72,7 +72,11 @@ final class ReplicaMutants {
             Mutant.of("a replaced process can still commit", storeWith("COMMITS_UNFENCED")),
             Mutant.of("a repair overwrites a newer row", storeWith("OVERWRITES")),
             Mutant.of(
-                    "a replaced process confirms from memory",
+                    "F11: a lane confirms from the memory of an earlier connection",
+                    Scenario.RECONNECTED_LANE,
+                    in("LaneReplicas").replace("if (closed)", "if (false)")),
+            Mutant.of(
+                    "F11: a process confirms from memory without a lock",
                     Scenario.REPLACED_PROCESS,
                     storeWith("CONFIRMS_FROM_MEMORY")));
 

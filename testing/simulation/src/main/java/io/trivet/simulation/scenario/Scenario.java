@@ -16,6 +16,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -29,6 +30,7 @@ public enum Scenario {
     LEADER_MISSES_WRITES(SettledRowScenarios::leaderMissesWrites),
     UNVERIFIED_COMPARISON(SettledRowScenarios::unverifiedComparison),
     REPLACED_PROCESS(Scenario::replacedProcess),
+    RECONNECTED_LANE(Scenario::reconnectedLane),
     ACCEPT_BEFORE_PREPARE(Scenario::acceptBeforePrepare),
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
     UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
@@ -179,13 +181,22 @@ public enum Scenario {
      * then resumes, and must not confirm A's ballot.
      */
     private static Optional<String> replacedProcess() {
+        return confirmWithOldMemory(new ScriptedCluster(), worker -> worker.switchOver(worker.startAnother()));
+    }
+
+    /** Like {@link #replacedProcess}, but B has locked its database, so only its own lane can raise the fence. */
+    private static Optional<String> reconnectedLane() {
         ScriptedCluster cluster = new ScriptedCluster();
+        cluster.worker(B).reconnectWithLock();
+        return confirmWithOldMemory(cluster, ScriptedWorker::reconnectWithLock);
+    }
+
+    private static Optional<String> confirmWithOldMemory(ScriptedCluster cluster, Consumer<ScriptedWorker> raiseFence) {
         cluster.lead(A);
         cluster.worker(A).put("k", "old");
         cluster.run(50);
         LaneReplicas frozen = cluster.worker(B).replica();
-        LaneReplicas other = cluster.worker(B).startAnother();
-        cluster.worker(B).switchOver(other);
+        raiseFence.accept(cluster.worker(B));
         cluster.drop(ScriptedCluster.isolate(A));
         cluster.lead(C);
         Future<OperationResponse> written = cluster.worker(C).put("k", "new");

@@ -40,11 +40,10 @@ final class ScriptedWorker {
         this.cluster = cluster;
         this.number = number;
         this.rows = new ScriptedDatabase(new InMemoryRows(0));
-        this.replica = startProcess();
+        this.replica = startAnother();
     }
 
-    private LaneReplicas startProcess() {
-        boolean checksFence = SimStoreOptions.defaults(1).fenceOnConfirm();
+    private LaneReplicas connect(boolean checksFence) {
         SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 number,
@@ -65,7 +64,13 @@ final class ScriptedWorker {
 
     /** Starts a second process on the database. The old process gets the messages until {@link #switchOver}. */
     LaneReplicas startAnother() {
-        return startProcess();
+        return connect(SimStoreOptions.defaults(1).fenceOnConfirm());
+    }
+
+    /** Reconnects the lane of a process that has locked its database, and therefore confirms from memory. */
+    void reconnectWithLock() {
+        replica.close("the connection was lost");
+        replica = connect(false);
     }
 
     void switchOver(LaneReplicas other) {

@@ -61,7 +61,7 @@ public interface ReplicaStorage {
      */
     Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit, long valueBytes);
 
-    /** Succeeds when a query that started after this call finds that this connection still holds the fence. */
+    /** Succeeds if this connection still held the fence at some moment after this call. */
     Future<Void> checkFence();
 
     /** An acceptor's promise, the session that obtained it, and the newest config that the acceptor has seen. */

@@ -1,0 +1,91 @@
+package io.trivet.worker.store;
+
+import static io.trivet.fixture.Waits.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
+import io.trivet.membership.MembershipSamples;
+import io.trivet.postgres.DirectoryCache;
+import io.trivet.postgres.OwnPostgres;
+import io.trivet.postgres.PostgresServer;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.SettingGroup;
+import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.pgclient.PgConnectOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A worker skips the query for its fence only if no other process can raise that fence (F11). */
+class LockedDatabaseIT {
+    private static final ClusterMap FIRST = mapOf(Release.FIRST_CLUSTER_VERSION);
+    private static final ClusterMap FINALIZED = mapOf(Release.SECOND_CLUSTER_VERSION);
+
+    @Test
+    void onlyTheHolderOfTheLockSkipsTheQuery(@TempDir Path dataDir) throws IOException {
+        DirectoryCache.makeWorldReadable(dataDir);
+        try (OwnPostgres postgres = OwnPostgres.lock(dataDir);
+                TestDatabase database = new TestDatabase(PostgresServer.in(OwnPostgres.home(dataDir)))) {
+            postgres.start(Map.of());
+            WorkerRun owner = database.start(options("DATA_DIR", dataDir));
+            assertTrue(queries(owner, FIRST), "release 1.0.0 could still take the database");
+            assertFalse(queries(owner, FINALIZED));
+
+            EventLoopStore store = owner.connect();
+            await(store.saveMap(FINALIZED));
+            PgConnectOptions external = options("POSTGRES_HOST", OwnPostgres.home(dataDir));
+            WorkerRun other = new WorkerRun(owner.loop(), () -> external, StoreSettings.DEFAULT, 1);
+            assertRefused(database.starting(() -> external, StoreSettings.DEFAULT));
+            assertRefused(other.connecting(0, owner.startState().lineage()));
+            assertRefused(other.openEraser());
+            await(owner.loop().onLoop(store.store()::queryFence));
+
+            database.server().kill();
+            StoreTestLoop.failure(owner.loop().onLoop(store.store()::queryFence));
+            StoreTestLoop.failure(store.checkFence());
+        }
+    }
+
+    @Test
+    @ExtendWith(SharedPostgresExtension.class)
+    void anExternalServerIsAlwaysAsked(TestDatabase database) {
+        assertTrue(queries(database.start(), FINALIZED));
+    }
+
+    /** No query ends within the turn of the event loop that has started it. */
+    private static boolean queries(WorkerRun run, ClusterMap saved) {
+        EventLoopStore store = run.connect();
+        await(store.saveMap(saved));
+        return run.loop().get(() -> {
+            Future<Void> check = store.store().checkFence();
+            return check.map(!check.isComplete());
+        });
+    }
+
+    private static void assertRefused(Future<?> attempt) {
+        String message = StoreTestLoop.failure(attempt).getMessage();
+        assertTrue(message.contains("belongs to a node with DATA_DIR"), message);
+    }
+
+    private static PgConnectOptions options(String setting, Path directory) {
+        SettingGroup group = new SettingGroup("PostgreSQL", PostgresSettings.ALL, PostgresSettings.RULES);
+        return new PostgresSettings(
+                        Configuration.read(JsonObject.of(setting, directory.toString()), Map.of(), List.of(group)))
+                .options();
+    }
+
+    private static ClusterMap mapOf(int clusterVersion) {
+        ClusterMap map = MembershipSamples.map(1);
+        ClusterMap.Header header = new ClusterMap.Header(
+                clusterVersion, map.clusterId(), clusterVersion, map.policy(), map.nextWorkerNumber(), 0);
+        return new ClusterMap(header, map.workers(), map.partitions(), map.mapVoters(), map.users());
+    }
+}
