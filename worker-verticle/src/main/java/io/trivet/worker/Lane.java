@@ -225,7 +225,7 @@ this.packedRows = new RowArena(environment.tuning().consensus().limits().cache()
         connection.filter(current -> !current.probing).ifPresent(current -> {
             current.probing = true;
             current.store
-                    .checkFence()
+                    .queryFence()
                     .onFailure(cause -> onStoreLost(current, cause))
                     .onComplete(answer -> current.probing = false);
         });
