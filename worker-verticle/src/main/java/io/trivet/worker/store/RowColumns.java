@@ -80,7 +80,7 @@ final class RowColumns {
         private static final String UPSERT = """
                 , r as (
                   insert into rows
-                  select i.* from f, unnest(%s) as i
+                  select %s from f
                   on conflict (partition, fill, key) do update set
                     ballot = excluded.ballot, step = excluded.step, version = excluded.version,
                     digest = excluded.digest, due_at = excluded.due_at, state = excluded.state, value = excluded.value
@@ -123,7 +123,7 @@ final class RowColumns {
         static String upsert(int firstParameter) {
             return UPSERT.formatted(
                     IntStream.range(0, TYPES.size())
-                            .mapToObj(i -> "$" + (firstParameter + i) + "::" + TYPES.get(i) + "[]")
+                            .mapToObj(i -> "unnest($" + (firstParameter + i) + "::" + TYPES.get(i) + "[])")
                             .collect(Collectors.joining(", ")),
                     firstParameter + TYPES.size(),
                     firstParameter + KEY_COLUMN);
