@@ -1,9 +1,8 @@
 package io.trivet.worker;
 
-import java.nio.ByteBuffer;
-import io.trivet.core.consensus.leader.LaneResources;
-import io.trivet.core.consensus.cache.RowArena;
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.cache.RowArena;
+import io.trivet.core.consensus.leader.LaneResources;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.StepClient;
 import io.trivet.core.consensus.replica.LaneReplicas;
@@ -15,6 +14,7 @@ import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -38,8 +38,8 @@ final class Lane {
     private final LaneReplicaClient replicaClient;
     private final DiskErrors diskErrors;
 
-/** Its memory outlives a connection, because Java frees such buffers late. Its rows end with their leaders. */
-private final RowArena packedRows;
+    /** Its memory outlives a connection, because Java frees such buffers late. Its rows end with their leaders. */
+    private final RowArena packedRows;
 
     private final SecureRandom random = new SecureRandom();
     private Optional<Connection> connection = Optional.empty();
@@ -53,7 +53,8 @@ private final RowArena packedRows;
     Lane(LaneEnvironment environment, LaneReplicaClient replicaClient) {
         this.environment = environment;
         this.replicaClient = replicaClient;
-this.packedRows = new RowArena(environment.tuning().consensus().limits().cache().packedBytes(), ByteBuffer::allocateDirect);
+        this.packedRows = new RowArena(
+                environment.tuning().consensus().limits().cache().packedBytes(), ByteBuffer::allocateDirect);
         this.diskErrors = new DiskErrors(environment.storeContext().scheduler());
     }
 

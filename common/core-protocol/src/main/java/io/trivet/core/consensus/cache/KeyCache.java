@@ -114,7 +114,6 @@ public final class KeyCache implements KeyQueue.Cache {
             if (mayEvict(eldest)) {
                 queues.remove(eldest.key());
                 onEvicted(eldest);
-                
             }
         }
     }
@@ -149,7 +148,7 @@ public final class KeyCache implements KeyQueue.Cache {
         }
         onProbation.remove(queue);
         addBytes(-queue.chosenRow().valueBytes());
-pack(queue);
+        pack(queue);
     }
 
     private void evictIfNeeded(int newKeys) {

@@ -11,17 +11,15 @@ import java.util.Set;
  * use cannot be evicted, so loading stops at twice the limit. Packed rows have a separate limit.
  */
 public final class KeyCacheBudget implements ValueMemory {
-    
 
     private final long maxBytes;
-    
+
     private final Set<KeyCache> caches = new LinkedHashSet<>();
     private long cachedBytes;
     private long reservedBytes;
-    
-public KeyCacheBudget(ConsensusSettings.Cache limits) {
+
+    public KeyCacheBudget(ConsensusSettings.Cache limits) {
         this.maxBytes = limits.laneBytes();
-        
     }
 
     void addBytes(KeyCache cache, long bytes) {
@@ -79,6 +77,4 @@ public KeyCacheBudget(ConsensusSettings.Cache limits) {
     public void release(long bytes) {
         reservedBytes -= bytes;
     }
-
-    
 }

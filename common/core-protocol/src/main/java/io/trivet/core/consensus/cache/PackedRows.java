@@ -1,11 +1,11 @@
 package io.trivet.core.consensus.cache;
 
-import java.util.Optional;
-import io.trivet.core.data.RowCodec;
-import io.trivet.core.data.Row;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.consensus.key.KeyQueue;
 import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.key.KeyQueue;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowCodec;
+import java.util.Optional;
 
 /** The chosen rows of a leader's evicted keys, serialized into the lane's {@link RowArena}. */
 final class PackedRows {

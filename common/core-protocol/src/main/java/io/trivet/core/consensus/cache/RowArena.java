@@ -1,18 +1,18 @@
 package io.trivet.core.consensus.cache;
 
-import java.util.function.IntFunction;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Deque;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
-import java.nio.LongBuffer;
-import java.nio.ByteBuffer;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyHash;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * A hash table for the packed rows of all leaders in a lane. It lives in a few large buffers, so its size does not
@@ -23,8 +23,12 @@ import io.trivet.core.data.Bytes;
  */
 public final class RowArena {
 
-    private static final int MAX_SEGMENT_BYTES = 256 << 10;
+    private static final int SEGMENT_BYTES = 256 << 10;
     private static final int MIN_SEGMENTS = 4;
+
+    /** Making room visits all segments. */
+    private static final int MAX_SEGMENTS = 4_096;
+
     private static final int BYTES_PER_BUCKET = 256;
     private static final int MAX_BUCKETS = 1 << 26;
 
@@ -72,7 +76,8 @@ public final class RowArena {
         long entryBytes = Math.max(MIN_SEGMENTS, maxBytes - bucketCount * Long.BYTES);
         this.allocator = allocator;
         this.buckets = allocator.apply(bucketCount * Long.BYTES).asLongBuffer();
-        this.segmentBytes = (int) Math.min(MAX_SEGMENT_BYTES, entryBytes / MIN_SEGMENTS);
+        this.segmentBytes =
+                (int) Math.max(entryBytes / MAX_SEGMENTS, Math.min(SEGMENT_BYTES, entryBytes / MIN_SEGMENTS));
         this.maxSegments = (int) (entryBytes / segmentBytes);
     }
 
@@ -89,10 +94,9 @@ public final class RowArena {
         }
     }
 
-    
     void put(long owner, Bytes key, byte[] row) {
         remove(owner, key);
-int length = HEADER_BYTES + key.length() + row.length;
+        int length = HEADER_BYTES + key.length() + row.length;
         if (length > segmentBytes) {
             return;
         }
@@ -130,7 +134,8 @@ int length = HEADER_BYTES + key.length() + row.length;
             ByteBuffer memory = segment(address).memory;
             int at = (int) address;
             if (memory.getLong(at + OWNER_AT) == owner
-                    && memory.slice(at + HEADER_BYTES, memory.getInt(at + KEY_LENGTH_AT)).equals(ByteBuffer.wrap(key.array()))) {
+                    && memory.slice(at + HEADER_BYTES, memory.getInt(at + KEY_LENGTH_AT))
+                            .equals(ByteBuffer.wrap(key.array()))) {
                 return address;
             }
         }

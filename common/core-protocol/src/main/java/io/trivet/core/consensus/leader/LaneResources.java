@@ -1,33 +1,35 @@
 package io.trivet.core.consensus.leader;
 
-import java.nio.ByteBuffer;
-import io.trivet.core.consensus.cache.RowArena;
 import io.trivet.core.consensus.cache.KeyCacheBudget;
+import io.trivet.core.consensus.cache.RowArena;
 import io.trivet.core.consensus.election.ReadConfirmationBatcher;
 import io.trivet.core.consensus.key.LargeLockThrottle;
 import io.trivet.core.consensus.maintenance.ScanPacer;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import java.nio.ByteBuffer;
 
 /** The batching, throttles and memory budget that all leaders of a lane use together. */
 public record LaneResources(
         ReplicaEnvironment env,
         ReadConfirmationBatcher confirmations,
         ScanPacer scans,
-        KeyCacheBudget cacheBudget, RowArena packedRows,
+        KeyCacheBudget cacheBudget,
+        RowArena packedRows,
         LargeLockThrottle largeLocks) {
 
     /** Keeps the packed rows on the heap, which suits a small cache. */
-public LaneResources(ReplicaEnvironment env) {
-this(env, new RowArena(env.settings().limits().cache().packedBytes(), ByteBuffer::allocate));
-}
+    public LaneResources(ReplicaEnvironment env) {
+        this(env, new RowArena(env.settings().limits().cache().packedBytes(), ByteBuffer::allocate));
+    }
 
-public LaneResources(ReplicaEnvironment env, RowArena packedRows) {
+    public LaneResources(ReplicaEnvironment env, RowArena packedRows) {
         this(
                 env,
                 new ReadConfirmationBatcher(env),
                 new ScanPacer(
                         env.scheduler(), env.settings().times().maintenance().scrubs()),
                 new KeyCacheBudget(env.settings().limits().cache()),
-                packedRows, new LargeLockThrottle(env.scheduler()));
+                packedRows,
+                new LargeLockThrottle(env.scheduler()));
     }
 }

@@ -37,7 +37,8 @@ public final class LaneReplicas {
     private Optional<ClusterMap> map = Optional.empty();
     private boolean closed;
 
-    private LaneReplicas(LaneResources lane,
+    private LaneReplicas(
+            LaneResources lane,
             ReplicaStorage storage,
             IntPredicate belongsToLane,
             Map<Integer, AcceptorState> recovered) {
@@ -48,11 +49,12 @@ public final class LaneReplicas {
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 
-    public static Future<LaneReplicas> open(ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
-return open(new LaneResources(env), storage, belongsToLane);
-}
+    public static Future<LaneReplicas> open(
+            ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
+        return open(new LaneResources(env), storage, belongsToLane);
+    }
 
-/** Recovers the durable promises and configs. */
+    /** Recovers the durable promises and configs. */
     public static Future<LaneReplicas> open(LaneResources lane, ReplicaStorage storage, IntPredicate belongsToLane) {
         return storage.recover().map(recovered -> new LaneReplicas(lane, storage, belongsToLane, recovered));
     }

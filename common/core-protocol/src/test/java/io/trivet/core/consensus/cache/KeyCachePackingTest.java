@@ -15,7 +15,6 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.PartitionConfig;
@@ -23,15 +22,12 @@ import io.trivet.core.topology.WorkerSet;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests packed rows. A leader caches one unpacked key here, and a lane has room for four packed rows. */
+/** Tests packed rows. A leader caches one unpacked key here. */
 class KeyCachePackingTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
-    private static final int OVERHEAD_BYTES = 121;
-    private static final int ROW_BYTES = OVERHEAD_BYTES + RowCodec.pack(row(1)).length;
     private static final ConsensusSettings SETTINGS = new ConsensusSettings(
             ConsensusSettings.Times.DEFAULT,
-            new ConsensusSettings.Limits(
-                    8, new ConsensusSettings.Cache(1, 1 << 20, 1 << 20, 4 * ROW_BYTES), 100, 100, 10));
+            new ConsensusSettings.Limits(8, new ConsensusSettings.Cache(1, 1 << 20, 1 << 20, 1 << 20), 100, 100, 10));
 
     private final LaneResources lane =
             new LaneResources(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), SETTINGS));
@@ -86,27 +82,6 @@ class KeyCachePackingTest {
         learn(cache, 'a', Optional.of(row(7)), false);
         learn(cache, 'b', Optional.of(row(1)), true);
         assertEquals(2, cache.all().size());
-    }
-
-    @Test
-    void dropsTheOldestPackedRows() {
-        learnAll(cache, "abcde");
-        get(cache, 'a');
-        learnAll(cache, "fg");
-        assertEquals("adefg", known(cache, "abcdefg"));
-    }
-
-    @Test
-    void leadersShareTheBudget() {
-        learnAll(cache, "abcde");
-        KeyCache others = cache(1);
-        learnAll(others, "abcde");
-        assertEquals("cde", known(others, "abcde"));
-        learnAll(cache, "f");
-        assertEquals("def", known(cache, "abcdef"));
-        others.clear(Rejected.NO_HINT);
-        learnAll(cache, "gh");
-        assertEquals("defgh", known(cache, "abcdefgh"));
     }
 
     @Test

@@ -68,20 +68,23 @@ class KeyCacheTest {
     }
 
     @Test
-    void aKeyOutlastsItsProbationOnlyIfItIsUsedAgain() {
+    void aKeyIsPackedAfterItsProbationUnlessItIsUsedAgain() {
         ConsensusSettings twoOnProbation = new ConsensusSettings(
                 ConsensusSettings.Times.DEFAULT,
                 new ConsensusSettings.Limits(8, new ConsensusSettings.Cache(32, 100, 100, 1_000), 100, 100, 10));
         lane = new LaneResources(ConsensusFixtures.isolatedEnvironment(new ManualScheduler(), twoOnProbation));
         cache = cacheOf(0);
-        List.of("once", "twice", "twice", "returns", "x", "y", "returns", "z1", "z2", "z3")
-                .forEach(key -> learn(key, 1, true));
-        assertFalse(isKept("once"));
-        assertTrue(isKept("twice") && isKept("returns"));
+        List.of("once", "twice", "twice", "x", "y", "z").forEach(key -> learn(key, 1, true));
+        assertEquals(List.of("twice", "y", "z"), unpackedKeys());
+        assertTrue(isKept("once"));
 
         learn("unstored", 1, false);
         List.of("a", "b", "c").forEach(key -> learn(key, 1, true));
-        assertTrue(isKept("unstored"));
+        assertTrue(unpackedKeys().contains("unstored"));
+    }
+
+    private List<String> unpackedKeys() {
+        return cache.all().stream().map(queue -> queue.key().text()).toList();
     }
 
     @Test
