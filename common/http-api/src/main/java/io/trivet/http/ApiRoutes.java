@@ -149,12 +149,7 @@ final class ApiRoutes {
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");
         data(GET, "/v1/count", prefixes::count, "prefix", "after", "timeout");
-        data(
-                POST,
-                "/v1/batch",
-                settings.sizes().batch(),
-                new BatchEndpoint(service, parser, backend.cluster(), homes),
-                "timeout");
+        data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser, homes), "timeout");
         data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, CausalSessions.refuseIn(watch))

@@ -139,7 +139,7 @@ public final class HttpResources {
         RequestQueue queue = new RequestQueue(
                 scheduler,
                 new RequestQueue.Size(
-                        Math.max(1, settings.capacity().requests() / loops),
+                        Math.max(1, settings.capacity().requests() / divisor / loops),
                         Math.min(MAX_RUNNING_BYTES, memory.limit() / RUNNING_BYTES_DIVISOR) / loops,
                         maxWaiting / divisor / loops,
                         clients.limit() / QUEUE_DIVISOR / divisor / loops),

@@ -2,7 +2,6 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.StartLoop;
 import io.trivet.core.data.Bytes;
-import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -10,6 +9,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestAudit;
 import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.RequestQueue;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.JsonParserThread;
@@ -48,13 +48,12 @@ public final class BatchEndpoint implements Endpoint {
 
     private final KeyValueService service;
     private final JsonParserThread parser;
-    private final ClusterInfo cluster;
-    private final HomeAdvice homes;
-    private final BatchWindow window = new BatchWindow();
 
-    public BatchEndpoint(KeyValueService service, JsonParserThread parser, ClusterInfo cluster, HomeAdvice homes) {
+    private final HomeAdvice homes;
+
+    public BatchEndpoint(KeyValueService service, JsonParserThread parser, HomeAdvice homes) {
         this.homes = homes;
-        this.cluster = cluster;
+
         this.parser = parser;
         this.service = service;
     }
@@ -70,11 +69,8 @@ public final class BatchEndpoint implements Endpoint {
             }
         });
         int maxValueBytes = service.settings().sizes().value();
-        BatchPacer pacer = new BatchPacer(
-                service.timeoutMillis(request),
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                window,
-                cluster.roundTrips());
+        BatchDeadline deadline = new BatchDeadline(
+                service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
         RequestMemory.Ticket ticket = request.ticket();
         Caller caller = request.caller();
@@ -84,9 +80,8 @@ public final class BatchEndpoint implements Endpoint {
                         .withOperations(
                                 caller,
                                 items.size(),
-                                Math.max(1, pacer.millisLeft()),
-                                () -> window.share(
-                                        new Execution(service, homes, caller, audit, items, pacer, ticket)::start)));
+                                Math.max(1, deadline.millisLeft()),
+                                () -> new Execution(service, homes, caller, audit, items, deadline, ticket).start()));
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */
@@ -104,7 +99,7 @@ public final class BatchEndpoint implements Endpoint {
         private final List<ParsedOperation> items;
         private final ArrayDeque<Iterator<Integer>> keys = new ArrayDeque<>();
         private final StartLoop loop = new StartLoop();
-        private final BatchPacer pacer;
+        private final BatchDeadline deadline;
         private final BatchResults results;
         private final Set<Bytes> keysInDoubt = new HashSet<>();
         private final Promise<ApiResponse> response = Promise.promise();
@@ -117,14 +112,14 @@ public final class BatchEndpoint implements Endpoint {
                 Caller caller,
                 Optional<RequestAudit> batchAudit,
                 List<ParsedOperation> items,
-                BatchPacer pacer,
+                BatchDeadline deadline,
                 RequestMemory.Ticket ticket) {
             this.service = service;
             this.homes = homes.forOneBatch();
             this.caller = caller;
             this.batchAudit = batchAudit;
             this.items = items;
-            this.pacer = pacer;
+            this.deadline = deadline;
             this.results =
                     new BatchResults(items.size(), service.settings().sizes().batch(), ticket);
             byKey(items).forEach(operations -> keys.add(operations.iterator()));
@@ -148,18 +143,24 @@ public final class BatchEndpoint implements Endpoint {
 
         private void startMore() {
             loop.runWhile(
-                    () -> !keys.isEmpty() && inFlight < pacer.parallelism() && bytesInFlight < MAX_BYTES_IN_FLIGHT,
+                    () -> !keys.isEmpty() && inFlight < parallelism() && bytesInFlight < MAX_BYTES_IN_FLIGHT,
                     () -> startNext(keys.poll()));
             if (inFlight == 0 && keys.isEmpty() && !response.future().isComplete()) {
                 response.complete(results.response());
             }
         }
 
+        private int parallelism() {
+            return deadline.isNear()
+                    ? RequestQueue.MIN_PARALLELISM
+                    : caller.turn().parallelism();
+        }
+
         private void startNext(Iterator<Integer> operationsOfKey) {
             int index = operationsOfKey.next();
             ParsedOperation item = items.get(index);
             int bytes = item.isRead() ? BYTES_PER_READ : item.action().valueBytes();
-            long millis = pacer.millisLeft();
+            long millis = deadline.millisLeft();
             Optional<RequestAudit> audit = batchAudit
                     .filter(batch -> !item.isRead())
                     .map(batch -> batch.forOperation(index).describeWrite(item.key(), item.action(), item.id()));
@@ -171,11 +172,7 @@ public final class BatchEndpoint implements Endpoint {
                     .onComplete(result -> {
                         inFlight--;
                         bytesInFlight -= bytes;
-                        pacer.record(
-                                millis - pacer.millisLeft(),
-                                result.succeeded()
-                                        || result.cause() instanceof ProblemException problem
-                                                && problem.type().status() < 500);
+                        deadline.record(millis - deadline.millisLeft());
                         if (result.failed()) {
                             audit.ifPresent(write -> write.fail(result.cause()));
                             recordFailure(index, result.cause());
@@ -190,7 +187,7 @@ public final class BatchEndpoint implements Endpoint {
         }
 
         private Future<byte[]> run(ParsedOperation item, long millis, Optional<RequestAudit> audit) {
-            if (pacer.isTooLate()) {
+            if (deadline.isTooLate()) {
                 return Future.failedFuture(new ProblemException(
                         ProblemType.UNAVAILABLE,
                         "The batch ran out of time before this operation started. Nothing was changed."

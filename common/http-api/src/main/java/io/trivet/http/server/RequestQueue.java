@@ -25,6 +25,9 @@ public final class RequestQueue {
     /** Renewals of leases may run beyond the limit, so that other load does not cost a client its locks. */
     static final int RESERVED_FOR_RENEWALS = 64;
 
+    /** A request may run this many operations at a time even on a busy cluster. */
+    public static final int MIN_PARALLELISM = AdaptiveRequestLimit.MIN_LIMIT;
+
     /** An estimate for the objects of a waiting request. */
     static final int BYTES_PER_REQUEST = 2 << 10;
 
@@ -133,6 +136,12 @@ public final class RequestQueue {
 
         public long millisLeft() {
             return Math.max(1, deadline - scheduler.nowMillis());
+        }
+
+        /** Returns how many of its operations this work may run at a time: its share of the queue's limit. */
+        public int parallelism() {
+            long share = (long) limit.current() * operations / Math.max(operations, countedOperations);
+            return (int) Math.max(MIN_PARALLELISM, Math.min(operations, share));
         }
 
         public boolean isIn(RequestQueue queue) {

@@ -49,6 +49,12 @@ class AdaptiveRequestLimitTest {
     }
 
     @Test
+    void fallsBeforeTheGatewayWouldResendOperations() {
+        after(7, (running, leader) -> 5);
+        assertEquals(AdaptiveRequestLimit.IDLE_LIMIT, after(7, (running, leader) -> 150));
+    }
+
+    @Test
     void recoversSoonAfterAStall() {
         assertEquals(AdaptiveRequestLimit.MIN_LIMIT, after(1, (running, leader) -> 2_000));
         assertTrue(after(8, (running, leader) -> 5) > AdaptiveRequestLimit.IDLE_LIMIT);

@@ -89,6 +89,18 @@ class RequestQueueTest {
     }
 
     @Test
+    void batchesShareTheLimit() {
+        Work batch = new Work(Work.Kind.ORDINARY, 200, 0, 0);
+        Caller first = request("ann");
+        submit(first, batch, 5_000);
+        assertEquals(LIMIT, first.turn().parallelism());
+        first.turn().recordLatency(1, 5, 1_000);
+        assertEquals(200, first.turn().parallelism());
+        submit("bob", batch);
+        assertEquals(queue.limit() / 2, first.turn().parallelism());
+    }
+
+    @Test
     void operationsAndBytesShareTheCapacity() {
         submit("ann", new Work(Work.Kind.ORDINARY, LIMIT / 2, 0, 0));
         submit("ann", new Work(Work.Kind.ORDINARY, 1, WINDOW_BYTES / 2, 0));
