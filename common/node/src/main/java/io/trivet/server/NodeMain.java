@@ -83,9 +83,10 @@ public final class NodeMain implements Callable<Integer> {
     @Option(
             names = "--event-loops",
             paramLabel = "N",
-            description = "The most event loops to use (default: two for each core). If several nodes share few"
-                    + " cores, 1 is faster.")
-    private int eventLoops = VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE;
+            description = "The most event loops to use (default: 1 with up to two cores, otherwise two for each core)."
+                    + " If several nodes share few cores, 1 is faster.")
+    private int eventLoops =
+            Runtime.getRuntime().availableProcessors() <= 2 ? 1 : VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE;
 
     @Option(
             names = {"-h", "--help"},
