@@ -8,7 +8,6 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,6 +15,8 @@ import org.slf4j.LoggerFactory;
  * state without locks.
  */
 public final class VertxScheduler implements Scheduler {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
     private final GroupedTimers timers;
     private final Context context;
     private final Thread loop;
@@ -46,7 +47,7 @@ public final class VertxScheduler implements Scheduler {
 
     @Override
     public long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return System.nanoTime() / NANOS_PER_MILLI;
     }
 
     @Override

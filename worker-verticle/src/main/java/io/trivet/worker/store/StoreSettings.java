@@ -19,7 +19,7 @@ public record StoreSettings(
         Database database,
         Log log) {
     private static final int MAX_BATCH_DELAY_MILLIS = 6;
-    private static final int BATCH_ROWS = 256;
+    private static final int BATCH_ROWS = 512;
     private static final int BATCH_BYTES = 1 << 20;
     private static final int CLEANUP_ROWS = 500;
     private static final int RESPONSE_TIMEOUT_SECONDS = 10;

@@ -2,7 +2,6 @@ package io.trivet.core.routing;
 
 import io.trivet.core.Scheduler;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * Adapts the timeout of an attempt to a multiple of the recent 99th-percentile latency, within bounds.
@@ -79,11 +78,14 @@ final class AttemptTimeout {
 
     private long recentMedian() {
         long now = scheduler.nowMillis();
-        long[] recent = IntStream.range(0, Math.min(recorded, WINDOW))
-                .filter(i -> now - recordedAt[i] <= RECENT_MILLIS)
-                .mapToLong(i -> latencies[i])
-                .sorted()
-                .toArray();
-        return recent.length < MIN_RECENT ? 0 : recent[recent.length / 2];
+        long[] recent = new long[WINDOW];
+        int count = 0;
+        for (int i = 0; i < Math.min(recorded, WINDOW); i++) {
+            if (now - recordedAt[i] <= RECENT_MILLIS) {
+                recent[count++] = latencies[i];
+            }
+        }
+        Arrays.sort(recent, 0, count);
+        return count < MIN_RECENT ? 0 : recent[count / 2];
     }
 }
