@@ -6,15 +6,11 @@ import java.util.stream.Stream;
 
 /** The value of {@code --tls}: the ports of a local cluster that use TLS. */
 public enum TlsMode {
-    OFF("off"),
-    CLUSTER("cluster ports"),
-    ALL("cluster ports, and HTTPS with a token");
-
-    private final String description;
-
-    TlsMode(String description) {
-        this.description = description;
-    }
+    OFF,
+    /** The cluster ports. */
+    CLUSTER,
+    /** The cluster ports, and HTTPS with a token. */
+    ALL;
 
     public static TlsMode parse(String text) {
         return Stream.of(values())
@@ -25,10 +21,6 @@ public enum TlsMode {
 
     public String text() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    public String description() {
-        return description;
     }
 
     boolean usesHttps() {

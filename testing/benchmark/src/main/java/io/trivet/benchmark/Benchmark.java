@@ -11,10 +11,10 @@ import io.trivet.benchmark.report.JsonResults;
 import io.trivet.benchmark.report.TextResults;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.EtcdSystem;
+import io.trivet.benchmark.system.LocalTrivet;
 import io.trivet.benchmark.system.MachineInfo;
-import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
-import io.trivet.benchmark.system.TrivetSystem;
+import io.trivet.benchmark.system.ThreeNodeTrivet;
 import io.trivet.benchmark.system.WorkDirectory;
 import io.trivet.benchmark.tools.EtcdProcess;
 import io.trivet.benchmark.tools.ExternalTool;
@@ -33,17 +33,14 @@ import java.util.Set;
 /** Starts the systems, measures them in turn and reports the results. */
 final class Benchmark {
     private final BenchmarkOptions options;
-    private final BenchmarkPlan plan;
     private final Terminal terminal;
     private final Cancellation cancellation;
 
     private final Map<Measurement, List<RoundResult>> rounds = new LinkedHashMap<>();
     private Map<String, String> machine = Map.of();
-    private Map<ProcessKind, Double> idleCores = Map.of();
 
     Benchmark(BenchmarkOptions options, Terminal terminal, Cancellation cancellation) {
         this.options = options;
-        this.plan = options.plan();
         this.terminal = terminal;
         this.cancellation = cancellation;
     }
@@ -53,16 +50,13 @@ final class Benchmark {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
             throw UserError.usage("Cannot read /proc to measure CPU time. The benchmark requires Linux.");
         }
-        if (plan.groups().isEmpty() && !options.includesStart()) {
-            throw UserError.usage("These options select no measurement.");
-        }
-
         try {
-            if (!plan.groups().isEmpty()) {
-                compare();
+            if (options.plan().count() > 0) {
+                measure(options.plan());
             }
-            if (options.includesStart()) {
-                measureStart();
+            // This cluster runs alone, because even its idle nodes would take CPU time from the others.
+            if (options.includesLocal()) {
+                measure(BenchmarkPlan.local());
             }
         } finally {
             // Report partial results after Ctrl-C or a failure.
@@ -71,7 +65,7 @@ final class Benchmark {
         return results().errors() == 0 ? 0 : UserError.EXIT_FAILED;
     }
 
-    private void compare() {
+    private void measure(BenchmarkPlan plan) {
         try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
                 RunningSystems systems = new RunningSystems()) {
@@ -85,32 +79,18 @@ final class Benchmark {
                             options.duration().toSeconds(),
                             plan.groups().get(0).data()));
             run.run(plan, options.warmUp(), options.rounds(), options.duration());
-            idleCores = run.measureIdleCpu();
         }
     }
 
-    private void measureStart() {
-        List<Subject> subjects = options.trivetOnly() ? List.of(Subject.TRIVET) : List.of(Subject.TRIVET, Subject.ETCD);
-        try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
-                BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
-                RunningSystems systems = new RunningSystems()) {
-            recordMachine(directory);
-            startSystems(systems, Set.copyOf(subjects), context);
-            new BenchmarkRun(systems, context, this::addRound).runAfterStart(subjects);
-        }
-    }
-
-    /** Starts Trivet last, so that a measurement can follow its start at once. */
     private void startSystems(RunningSystems systems, Set<Subject> subjects, BenchmarkContext context) {
         context.showProgress("Starting the systems");
+        int port = options.location().port();
+        systems.startIfNeeded(subjects, Subject.OF_ETCD, () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
+        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> ThreeNodeTrivet.start(context, port));
         systems.startIfNeeded(
                 subjects,
-                List.of(Subject.ETCD, Subject.ETCD_GRPC),
-                () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
-        systems.startIfNeeded(
-                subjects,
-                Subject.OF_TRIVET,
-                () -> TrivetSystem.start(context, options.location().port(), options.workers(), options.tls()));
+                List.of(Subject.TRIVET_LOCAL),
+                () -> LocalTrivet.start(context, port, LocalTrivet.DEFAULT_WORKERS));
     }
 
     /** Also fails early if a required program is missing. */
@@ -119,8 +99,7 @@ final class Benchmark {
             return;
         }
         Map<String, String> facts = MachineInfo.collect(directory);
-        facts.put("workers", Integer.toString(options.workers()));
-        facts.put("Trivet TLS", options.tls().description());
+        facts.put("node memory", EtcdProcess.NODE_MEMORY);
         facts.put("wrk", ExternalTool.version("wrk", "wrk"));
         if (!options.trivetOnly()) {
             facts.put("etcd", EtcdProcess.version());
@@ -136,7 +115,7 @@ final class Benchmark {
         List<MeasurementResult> all = rounds.entrySet().stream()
                 .map(entry -> new MeasurementResult(entry.getKey(), List.copyOf(entry.getValue())))
                 .toList();
-        return new BenchmarkResults(machine, idleCores, all);
+        return new BenchmarkResults(machine, all);
     }
 
     private void report(BenchmarkResults results) {

@@ -3,11 +3,10 @@ package io.trivet.benchmark;
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
 import io.trivet.benchmark.plan.BenchmarkPlan;
-import io.trivet.benchmark.plan.BenchmarkPlan.Preset;
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.tools.Checkout;
 import io.trivet.benchmark.tools.ClusterLocation;
-import io.trivet.local.TlsMode;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,37 +23,35 @@ import picocli.CommandLine.ScopeType;
 
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """
-                %nCompares Trivet with a three-node etcd. Both keep their data on the same disk and are measured in \
-                turn. The report shows the median of the rounds. All processes and their data are removed afterwards.
+                %nCompares three nodes of Trivet with three nodes of etcd, with 2 GiB for each node. Both use the same disk \
+        and are measured in turn. The report shows the median of the rounds. All processes and their data are removed \
+        afterwards.
 
-                Without options, the benchmark runs all workloads, which takes about an hour.
-                """, footer = """
-                %n--quick and --clients run only put, get, mix and hot, unless --only names other workloads.
-                Requires Linux and the Debian packages wrk and etcd-server.
+        Without options, the benchmark runs all workloads except mix, which takes about 45 minutes.
+        """, footer = """
+                %nRequires Linux and the Debian packages wrk and etcd-server.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
 final class BenchmarkOptions {
-    private static final List<String> SHORT_GROUPS = List.of("put", "get", "mix", "hot");
-    private static final List<String> GROUPS = Stream.concat(
-                    SHORT_GROUPS.stream(), Stream.of("lock", "crud", "transfer", "batch", "list", "start"))
+    private static final String LOCAL = "local";
+    private static final Set<String> QUICK_NAMES = Set.of("put", "get", "skewed", "hot");
+    private static final List<String> NAMES = Stream.concat(
+                    Stream.of(Workload.values()).map(Workload::optionName), Stream.of(LOCAL))
             .toList();
 
-    @Option(names = "--quick", description = "10,000 keys, 100 bytes, 16 and 64 connections (about 10 minutes).")
+    @Option(names = "--quick", description = "One round of put, get, skewed and hot on 10,000 keys (about 6 minutes).")
     private boolean quick;
-
-    @Option(
-            names = "--clients",
-            description = "The Java client beside wrk, plain HTTP from Java, and jetcd (about 10 minutes).")
-    private boolean clients;
 
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = """
             Run only these workloads:
-            put, get, mix: single operations on random keys;
+            put, get: single operations on random keys;
+            mix: half gets and half puts, on random keys;
+            skewed: the same, but a few keys get most requests;
             hot: increments of one key;
             lock: handovers of one lock, with the Java client and with jetcd;
             crud: gets, puts and deletes of 100,000 keys of mixed sizes;
             transfer: transactions between two of 10,000 accounts, and between two of 10;
             batch, list: write or list 100,000 keys, 1,000 in each request;
-            start: puts just after a start and three minutes later.""")
+            local: puts and gets on 10,000 keys, in the cluster of deploy/local.""")
     private Set<String> only = new LinkedHashSet<>();
 
     @Option(names = "--trivet-only", description = "Skip etcd, for example when profiling.")
@@ -63,32 +61,30 @@ final class BenchmarkOptions {
             names = "--connections",
             split = ",",
             paramLabel = "N",
-            description = "Connection counts for put, get, mix, crud and transfer, such as 64,256.")
+            description = "Connection counts such as 64,256. They do not apply to batch, list and local.")
     private Set<Integer> connections = new LinkedHashSet<>();
 
-    @Option(names = "--keys", split = ",", paramLabel = "N", description = "Key counts, such as 10000,1000000.")
+    @Option(
+            names = "--keys",
+            split = ",",
+            paramLabel = "N",
+            description = "Key counts, to which the stores grow in turn (default: 10000,1000000).")
     private Set<Integer> keyCounts = new LinkedHashSet<>();
 
-    @Option(names = "--values", split = ",", paramLabel = "N", description = "Value sizes in bytes, such as 100,10000.")
-    private Set<Integer> valueSizes = new LinkedHashSet<>();
-
     /** A shorter measurement could end before the workers' checkpoint, and so leave out part of their work. */
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "The length of each measurement, after one second of warm-up (default: 10).")
+    @Option(names = "--seconds", paramLabel = "N", description = "The length of each measurement (default: 10).")
     private int seconds = 10;
 
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Seconds of JIT warm-up for each workload (default: 40; 20 with --quick or --clients).")
-    private Optional<Integer> warmUpSeconds = Optional.empty();
+            description = "Seconds of JIT warm-up after the start (default: 60). Further loads get a sixth.")
+    private int warmUpSeconds = 60;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Repetitions of each measurement (default: 3; 1 with --quick or --clients).")
+            description = "Repetitions of each measurement (default: 3; 1 with --quick).")
     private Optional<Integer> rounds = Optional.empty();
 
     @Option(
@@ -100,14 +96,6 @@ final class BenchmarkOptions {
     @Mixin
     private ClusterLocation location = new ClusterLocation();
 
-    @Option(names = "--workers", paramLabel = "N", description = "The number of workers (default: 4). 3 matches etcd.")
-    private int workers = 4;
-
-    @Option(names = "--tls", paramLabel = "MODE", description = """
-            off (default), cluster (TLS between Trivet's nodes) or all (also HTTPS and a token). etcd never uses \
-            TLS.""")
-    private TlsMode tls = TlsMode.OFF;
-
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -116,75 +104,51 @@ final class BenchmarkOptions {
     private boolean help;
 
     void validate() {
-        if (clients && quick) {
-            throw UserError.usage("--clients and --quick cannot be combined.");
-        }
-        if (!GROUPS.containsAll(only)) {
+        if (!NAMES.containsAll(only)) {
             throw UserError.usage(
-                    "--only takes a subset of " + String.join(",", GROUPS) + ", not '" + String.join(",", only) + "'.");
+                    "--only takes a subset of " + String.join(",", NAMES) + ", not '" + String.join(",", only) + "'.");
         }
         connections.forEach(count -> checkRange("--connections", count, 1, 1_000));
         keyCounts.forEach(count -> checkRange("--keys", count, 1, DataSet.MAX_KEYS));
-        valueSizes.forEach(size -> checkRange("--values", size, 1, DataSet.MAX_VALUE_BYTES));
         checkRange("--seconds", seconds, 1, 600);
-        warmUpSeconds.ifPresent(given -> checkRange("--warm-up", given, 1, 600));
+        checkRange("--warm-up", warmUpSeconds, 1, 600);
         checkRange("--rounds", rounds(), 1, 100);
         location.validate();
-        checkRange("--workers", workers, 3, 16);
     }
 
-    private boolean isShort() {
-        return quick || clients;
-    }
-
-    private Preset preset() {
-        if (clients) {
-            return Preset.CLIENTS;
+    private Set<String> workloads() {
+        if (!only.isEmpty()) {
+            return only;
         }
-        return quick ? Preset.QUICK : Preset.DEFAULT;
-    }
-
-    private Set<String> groups() {
-        return only.isEmpty() ? Set.copyOf(isShort() ? SHORT_GROUPS : GROUPS) : only;
+        return quick
+                ? QUICK_NAMES
+                : NAMES.stream().filter(name -> !name.equals("mix")).collect(Collectors.toSet());
     }
 
     BenchmarkPlan plan() {
-        return BenchmarkPlan.of(new BenchmarkPlan.Selection(
-                preset(),
-                groups(),
-                List.copyOf(connections),
-                List.copyOf(keyCounts),
-                List.copyOf(valueSizes),
-                trivetOnly));
+        List<Integer> defaultKeys = quick ? List.of(10_000) : List.of(10_000, 1_000_000);
+        List<Integer> keys = keyCounts.isEmpty() ? defaultKeys : List.copyOf(keyCounts);
+        return BenchmarkPlan.of(new BenchmarkPlan.Selection(workloads(), List.copyOf(connections), keys, trivetOnly));
     }
 
     boolean trivetOnly() {
         return trivetOnly;
     }
 
-    boolean includesStart() {
-        return groups().contains("start");
+    boolean includesLocal() {
+        return workloads().contains(LOCAL);
     }
 
     Duration duration() {
         return Duration.ofSeconds(seconds);
     }
 
-    /** Returns the JIT warm-up time for each workload, spent before the first round. */
     Duration warmUp() {
-        return Duration.ofSeconds(warmUpSeconds.orElse(isShort() ? 20 : 40));
+        return Duration.ofSeconds(warmUpSeconds);
     }
 
     int rounds() {
-        return rounds.orElse(isShort() ? 1 : 3);
-    }
-
-    int workers() {
-        return workers;
-    }
-
-    TlsMode tls() {
-        return tls;
+        return rounds.orElse(quick ? 1 : 3);
     }
 
     ClusterLocation location() {

@@ -1,13 +1,17 @@
--- Generates the requests for one node: wrk -s load.lua URL -- API READS DELETES PREFIX KEYS MIN_BYTES MAX_BYTES SEED
+-- Generates the requests for one node:
+-- wrk -s load.lua URL -- API READS DELETES PREFIX KEYS MIN_BYTES MAX_BYTES CHOICE SEED
 --   API      trivet or etcd
 --   READS    the percentage of gets
 --   DELETES  the percentage of deletes; the other requests are puts
 --   PREFIX   the first nine characters of every key; a nine-digit number follows
+--   CHOICE   uniform or skewed: how the keys are chosen
 -- init precomputes as much as possible, because wrk shares the CPU with the measured system.
 
 local VALUE_SIZES = 40
+-- DataSet explains these two numbers, and has the same formula for skewed keys.
+local SKEW, SCATTER = 0.01, 7919
 
-local reads, deletes, prefix, keys
+local reads, deletes, prefix, keys, skewed
 local get, delete
 local puts = {}
 
@@ -106,7 +110,8 @@ end
 function init(args)
   local api = args[1]
   reads, deletes, prefix, keys = tonumber(args[2]), tonumber(args[3]), args[4], tonumber(args[5])
-  math.randomseed(tonumber(args[8]))
+  skewed = args[8] == "skewed"
+  math.randomseed(tonumber(args[9]))
   apis[api](random_values(tonumber(args[6]), tonumber(args[7])))
   if deletes > 0 then
     -- This callback makes wrk copy each response. etcd returns 200 for a missing key, but must bear that cost too.
@@ -118,8 +123,15 @@ function init(args)
   end
 end
 
+local function key_number()
+  if skewed then
+    return math.floor((1 + math.random() * (keys ^ SKEW - 1)) ^ (1 / SKEW)) * SCATTER % keys
+  end
+  return math.random(0, keys - 1)
+end
+
 function request()
-  local number, percent = math.random(0, keys - 1), math.random(100)
+  local number, percent = key_number(), math.random(100)
   if percent <= reads then
     return get(number)
   elseif percent <= reads + deletes then

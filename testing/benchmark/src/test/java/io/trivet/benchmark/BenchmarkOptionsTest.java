@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.tools.BenchArguments;
-import io.trivet.local.TlsMode;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,14 +30,14 @@ class BenchmarkOptionsTest {
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(10), options.duration());
         assertTrue(options.json().endsWith("testing/benchmark/target/bench.json"));
-        assertEquals(8, options.plan().groups().size());
+        assertEquals(6, options.plan().groups().size());
     }
 
     @Test
     void quickSkipsLongWorkloadsUnlessSelected() {
         assertEquals(1, parse("--quick").plan().groups().size());
-        assertFalse(parse("--quick").includesStart());
-        assertTrue(parse("--quick --only start").includesStart());
+        assertFalse(parse("--quick").includesLocal());
+        assertTrue(parse("--quick --only local").includesLocal());
         assertEquals(3, parse("--quick --only crud").plan().count());
         assertEquals(4, parse("--quick --only transfer").plan().count());
         assertEquals(4, parse("--only batch,list --connections 8,16").plan().count());
@@ -52,11 +51,10 @@ class BenchmarkOptionsTest {
 
     @Test
     void acceptsValuesAfterSpaceOrEqualsSign() {
-        BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json=~/a.json --tls all");
+        BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json=~/a.json");
         assertEquals(12, options.plan().groups().get(0).measurements().size());
         assertEquals(Duration.ofSeconds(3), options.duration());
         assertEquals(Path.of(System.getProperty("user.home"), "a.json"), options.json());
-        assertEquals(TlsMode.ALL, options.tls());
     }
 
     @Test
@@ -76,12 +74,9 @@ class BenchmarkOptionsTest {
                 "--connections 64,,256",
                 "--connections many",
                 "--keys 1000000001",
-                "--values 0",
                 "--seconds",
                 "--rounds 0",
-                "--port 80",
-                "--workers 2",
-                "--quick --clients"
+                "--port 80"
             })
     void rejectsInvalidOptions(String text) {
         assertEquals(

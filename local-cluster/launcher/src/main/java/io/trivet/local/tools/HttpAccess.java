@@ -42,10 +42,6 @@ public final class HttpAccess {
         }
     }
 
-    public Optional<String> token() {
-        return token;
-    }
-
     public String url(int port) {
         return LocalPorts.url(tls.isPresent(), port);
     }

@@ -76,10 +76,6 @@ public final class LocalHttpClient {
                 .build();
     }
 
-    public HttpAccess access() {
-        return access;
-    }
-
     public Duration timeout() {
         return timeout;
     }

@@ -36,26 +36,19 @@ public record BulkLoad(BulkStore store, Measurement measurement, int round, Canc
     /** @param next is empty on the last page */
     public record ListedKeys(List<String> keys, Optional<String> next) {}
 
-    /** Uses the preloaded keys, so that a longer warm-up does not leave a larger store. */
+    /** Batches need no warm-up, because they have just loaded the data set. */
     @Override
     public void warmUp(Duration duration) {
         long startNanos = System.nanoTime();
-        do {
-            runOnce("");
-        } while (System.nanoTime() - startNanos < duration.toNanos());
+        while (!writes() && System.nanoTime() - startNanos < duration.toNanos()) {
+            run(duration);
+        }
     }
 
     /** Handles each key once, regardless of the duration. */
     @Override
     public LoadSample run(Duration duration) {
-        return runOnce(writes() ? "round" + round + "/" : "");
-    }
-
-    private boolean writes() {
-        return measurement.workload() == Workload.BATCH;
-    }
-
-    private LoadSample runOnce(String namespace) {
+        String namespace = writes() ? "round" + round + "/" : "";
         DataSet data = measurement.data();
         List<String> keys = IntStream.range(0, data.keys())
                 .mapToObj(number -> namespace + data.key(number))
@@ -64,6 +57,10 @@ public record BulkLoad(BulkStore store, Measurement measurement, int round, Canc
         List<Long> micros = writes() ? write(keys) : list(keys);
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         return new LoadSample(keys.size(), 0, seconds, LatencyHistogram.of(micros), List.of());
+    }
+
+    private boolean writes() {
+        return measurement.workload() == Workload.BATCH;
     }
 
     private List<Long> write(List<String> keys) {

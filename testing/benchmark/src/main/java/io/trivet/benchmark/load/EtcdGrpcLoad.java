@@ -43,7 +43,10 @@ public record EtcdGrpcLoad(
     private Client client(KV node, ByteSequence value) {
         Random random = new Random();
         return () -> {
-            ByteSequence key = bytes(data.key(random.nextInt(data.keys())));
+            int number = workload == Measurement.Workload.SKEWED
+                    ? data.skewedNumber(random.nextDouble())
+                    : random.nextInt(data.keys());
+            ByteSequence key = bytes(data.key(number));
             int percent = random.nextInt(100);
             CompletableFuture<?> operation;
             if (percent < workload.readPercent()) {

@@ -2,7 +2,7 @@ package io.trivet.benchmark.load;
 
 import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.local.tools.Cancellation;
-import io.trivet.local.tools.HttpAccess;
+import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,14 +20,13 @@ import java.util.stream.IntStream;
  * Generates HTTP load with one wrk process for each node. A single wrk gives all its threads equally many connections,
  * so it could not spread 64 connections over three nodes.
  *
- * @param access gives the URLs and the token; wrk cannot verify certificates
  * @param connections the total for all nodes
  * @param scriptArguments the arguments of load.lua, except the seed
  * @param firstNode the node at which the round-robin assignment of connections starts
  */
 public record WrkLoad(
         Path script,
-        HttpAccess access,
+
         List<Integer> ports,
         int connections,
         List<String> scriptArguments,
@@ -66,8 +65,7 @@ public record WrkLoad(
         List<String> command = new ArrayList<>(List.of("wrk", "--threads", "1", "--timeout", TIMEOUT));
         command.addAll(List.of("--connections", Integer.toString(connectionsTo(node))));
         command.addAll(List.of("--duration", duration.toSeconds() + "s", "--script", script.toString()));
-        access.authorization().ifPresent(value -> command.addAll(List.of("--header", "Authorization: " + value)));
-        command.add(access.url(ports.get(node)));
+        command.add(LocalPorts.url(ports.get(node)));
         command.add("--");
         command.addAll(scriptArguments);
         // A fixed seed would repeat the same keys in every run, and caches would hide the size of the data set.

@@ -3,7 +3,8 @@ package io.trivet.benchmark.plan;
 import java.util.Random;
 
 /**
- * The keys of a measurement and the sizes of their values. Different data sets share no keys.
+ * The keys of a measurement and the sizes of their values. A data set contains each smaller set with the same
+ * sizes, so that a store can grow from one to the next. Sets of accounts share no keys.
  *
  * @param valueBytes the size of the largest value
  */
@@ -13,9 +14,7 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     /** Close to the default limits of both Trivet and etcd. */
     public static final int MAX_VALUE_BYTES = 1_000_000;
 
-    public static final DataSet DEFAULT = new DataSet(10_000, 100);
-    public static final DataSet LARGE_VALUES = new DataSet(10_000, 10_000);
-    public static final DataSet MANY_KEYS = new DataSet(1_000_000, 100);
+    public static final DataSet DEFAULT = new DataSet(10_000, 200);
     public static final DataSet BULK = new DataSet(100_000, 100);
     public static final DataSet CRUD = new DataSet(100_000, 50, 2_000);
 
@@ -24,6 +23,12 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
 
     public static final DataSet MANY_ACCOUNTS = accounts(10_000);
     public static final DataSet FEW_ACCOUNTS = accounts(10);
+
+    /** One minus the exponent of the Zipf distribution in YCSB. */
+    private static final double SKEW = 0.01;
+
+    /** A prime, which scatters the popular keys over the data set. */
+    private static final int SCATTER = 7_919;
 
     public DataSet(int keys, int valueBytes) {
         this(keys, valueBytes, valueBytes);
@@ -47,16 +52,23 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     }
 
     /**
-     * Returns nine characters that tell this data set from others. The prefix and the number are multiples of three
+     * Returns nine characters that start each key of this set. The prefix and the number are multiples of three
      * bytes, so load.lua can encode them in Base64 separately.
      */
     public String prefix() {
-        String name = Integer.toUnsignedString(keys * (MAX_VALUE_BYTES + 1) + valueBytes, Character.MAX_RADIX);
+        int accounts = equals(accounts(keys)) ? keys : 0;
+        String name = Integer.toUnsignedString(accounts * (MAX_VALUE_BYTES + 1) + valueBytes, Character.MAX_RADIX);
         return "%8s".formatted(name).replace(' ', '0') + (minValueBytes == valueBytes ? "/" : "-");
     }
 
     public String key(int number) {
         return prefix() + Integer.toString(MAX_KEYS + number).substring(1);
+    }
+
+    /** Turns a uniform random number from 0 to 1 into the number of a key. load.lua has the same formula. */
+    public int skewedNumber(double uniform) {
+        long rank = (long) Math.pow(1 + uniform * (Math.pow(keys, SKEW) - 1), 1 / SKEW);
+        return (int) (rank * SCATTER % keys);
     }
 
     /** Returns pseudo-random letters, always the same for a given length. */

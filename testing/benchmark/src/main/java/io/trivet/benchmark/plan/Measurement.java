@@ -1,11 +1,18 @@
 package io.trivet.benchmark.plan;
 
 import java.util.List;
+import java.util.Locale;
 
 /** One combination of workload, data set, connection count and system. It is measured once in each round. */
 public record Measurement(Workload workload, DataSet data, int connections, Subject subject) {
     public Measurement withSubject(Subject other) {
         return new Measurement(workload, data, connections, other);
+    }
+
+    /** Returns a load that makes Java compile the code which this measurement runs. */
+    public Measurement warmUp() {
+        Workload load = Workload.GETS_AND_PUTS.contains(workload) ? Workload.MIX : workload;
+        return new Measurement(load, data, BenchmarkPlan.CONNECTIONS, subject);
     }
 
     /** Returns the heading under which the report compares the subjects. */
@@ -20,26 +27,26 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
     /** A measured system and the API used to reach it. The constant names appear in the JSON results. */
     public enum Subject {
-        TRIVET("Trivet", true),
-        TRIVET_HTTP("Java, HTTP", true),
-        TRIVET_CLIENT("Java client", true),
-        ETCD("etcd, JSON", false),
-        ETCD_GRPC("etcd, gRPC", true);
+        TRIVET("Trivet"),
+        TRIVET_CLIENT("Java client"),
+        TRIVET_LOCAL("deploy/local"),
+        ETCD("etcd, JSON"),
+        ETCD_GRPC("etcd, gRPC");
 
-        /** The ways to reach Trivet: wrk, plain HTTP from Java, and the client library. */
-        public static final List<Subject> OF_TRIVET = List.of(TRIVET, TRIVET_HTTP, TRIVET_CLIENT);
+        /** The ways to reach one cluster of Trivet: plain HTTP, and the client library. */
+        public static final List<Subject> OF_TRIVET = List.of(TRIVET, TRIVET_CLIENT);
+
+        public static final List<Subject> OF_ETCD = List.of(ETCD, ETCD_GRPC);
 
         private final String title;
-        private final boolean needsJitWarmUp;
 
-        Subject(String title, boolean needsJitWarmUp) {
+        Subject(String title) {
             this.title = title;
-            this.needsJitWarmUp = needsJitWarmUp;
         }
 
         /** Returns whether the server or its load generator runs on a JVM. */
         public boolean needsJitWarmUp() {
-            return needsJitWarmUp;
+            return this != ETCD;
         }
 
         public String title() {
@@ -49,32 +56,29 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
     /** The operations that clients repeat. The constant names appear in the JSON results. */
     public enum Workload {
-        PUT("put", "put"),
-        GET("get", "linearizable get"),
-        MIX("mix", "95 % get, 5 % put"),
-        CRUD("crud", "50 % get, 40 % put, 10 % delete"),
-        BATCH("batch", "keys put in batches of 1,000"),
-        LIST("list", "keys listed in pages of 1,000"),
-        COLD_PUT("start", "put in the first 20 s"),
-        WARM_PUT("start", "put after three minutes"),
-        /** The load during a refill. */
-        HALVES("scale", "50 % get, 50 % put"),
-        HOT("hot", "increment of one key"),
-        LOCK("lock", "handovers of one lock"),
-        TRANSFER("transfer", "transfer between two accounts");
+        PUT("put"),
+        GET("linearizable get"),
+        SKEWED("50 % get, 50 % put, skewed"),
+        MIX("50 % get, 50 % put"),
+        CRUD("50 % get, 40 % put, 10 % delete"),
+        BATCH("keys put in batches of 1,000"),
+        LIST("keys listed in pages of 1,000"),
+        HOT("increment of one key"),
+        LOCK("handovers of one lock"),
+        TRANSFER("transfer between two accounts");
 
-        /** The name that selects this workload in {@code --only}. */
-        private final String group;
+        /** These workloads run on each key count, and share one warm-up. */
+        static final List<Workload> GETS_AND_PUTS = List.of(PUT, GET, SKEWED, MIX);
 
         private final String title;
 
-        Workload(String group, String title) {
-            this.group = group;
+        Workload(String title) {
             this.title = title;
         }
 
-        public String group() {
-            return group;
+        /** Returns the name that selects this workload in {@code --only}. */
+        public String optionName() {
+            return name().toLowerCase(Locale.ROOT);
         }
 
         public String title() {
@@ -84,8 +88,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         public int readPercent() {
             return switch (this) {
                 case GET, LIST -> 100;
-                case MIX -> 95;
-                case HALVES, CRUD -> 50;
+                case SKEWED, MIX, CRUD -> 50;
                 default -> 0;
             };
         }

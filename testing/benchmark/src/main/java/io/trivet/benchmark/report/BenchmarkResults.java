@@ -3,6 +3,7 @@ package io.trivet.benchmark.report;
 import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
+import io.trivet.benchmark.system.DiskUsage;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,16 +16,13 @@ import java.util.stream.DoubleStream;
  * The results of a benchmark run, from which all reports are made.
  *
  * @param machine hardware details and software versions, by name
- * @param idleCores the cores that each kind of process uses without load
  */
-public record BenchmarkResults(
-        Map<String, String> machine, Map<ProcessKind, Double> idleCores, List<MeasurementResult> all) {
-    /** Returns the result's rate divided by the other subject's rate for the same workload. */
-    Optional<Double> ratio(MeasurementResult result, Subject to) {
+public record BenchmarkResults(Map<String, String> machine, List<MeasurementResult> all) {
+    /** Returns the result of another subject for the same work. */
+    Optional<MeasurementResult> counterpart(MeasurementResult result, Subject to) {
         return all.stream()
                 .filter(other -> other.measurement().equals(result.measurement().withSubject(to)) && other.rate() > 0)
-                .findFirst()
-                .map(other -> result.rate() / other.rate());
+                .findFirst();
     }
 
     public long errors() {
@@ -43,17 +41,19 @@ public record BenchmarkResults(
     /**
      * One round of one measurement.
      *
+     * @param writtenBytes the bytes that the whole machine has written to its disks
      * @param memoryMegabytes the memory in use after the round
-     * @param heapMegabytes the largest heap use of any worker
+     * @param failovers counted from the system's start
      */
     public record RoundResult(
             LoadSample sample,
             Map<ProcessKind, Double> cpuSeconds,
-            long walBytes,
+            long writtenBytes,
             Map<ProcessKind, Double> memoryMegabytes,
-            double heapMegabytes) {}
+            DiskUsage disk,
+            long failovers) {}
 
-    /** All rounds of one measurement. Rates, latencies and costs per operation are medians of the rounds. */
+    /** All rounds of one measurement. Rates, latencies and CPU times are medians of the rounds. */
     public record MeasurementResult(Measurement measurement, List<RoundResult> rounds) {
         private double median(ToDoubleFunction<RoundResult> figure) {
             return BenchmarkResults.median(rounds.stream().mapToDouble(figure).toArray());
@@ -109,8 +109,9 @@ public record BenchmarkResults(
             return cpu;
         }
 
-        public double walBytesPerOperation() {
-            return median(round -> (double) round.walBytes() / operations(round));
+        /** Returns the mean, because only some rounds contain a checkpoint. */
+        public long writtenBytesPerOperation() {
+            return rounds.stream().mapToLong(RoundResult::writtenBytes).sum() / Math.max(1, operations());
         }
 
         public Map<ProcessKind, Double> peakMemoryMegabytes() {

@@ -17,10 +17,7 @@ public record JsonResults(BenchmarkResults results) {
         results.machine().forEach(machine::put);
         JsonArray measurements = new JsonArray();
         results.all().forEach(result -> measurements.add(json(result)));
-        return new JsonObject()
-                .put("machine", machine)
-                .put("idle", json(results.idleCores()))
-                .put("cells", measurements);
+        return new JsonObject().put("machine", machine).put("cells", measurements);
     }
 
     private static JsonObject json(MeasurementResult result) {
@@ -51,8 +48,10 @@ public record JsonResults(BenchmarkResults results) {
                 .put("p50", sample.latencies().percentileMillis(50))
                 .put("p99", sample.latencies().percentileMillis(99))
                 .put("p999", sample.latencies().percentileMillis(99.9))
-                .put("written", round.walBytes())
-                .put("heap", round.heapMegabytes())
+                .put("written", round.writtenBytes())
+                .put("data", round.disk().dataBytes())
+                .put("wal", round.disk().walBytes())
+                .put("failovers", round.failovers())
                 .put("cpu", json(round.cpuSeconds()))
                 .put("memory", json(round.memoryMegabytes()));
     }

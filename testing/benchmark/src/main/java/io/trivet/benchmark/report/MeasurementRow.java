@@ -1,7 +1,5 @@
 package io.trivet.benchmark.report;
 
-import io.trivet.benchmark.plan.Measurement.Subject;
-import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import java.util.List;
@@ -12,11 +10,12 @@ import java.util.stream.Collectors;
 /** The cells of the text report for one measurement. */
 record MeasurementRow(String name, List<String> figures, List<String> resources) {
     static final List<String> HEADERS =
-            List.of("per s", "slowest", "fastest", "p50 ms", "p99 ms", "p99.9 ms", "/ etcd", "WAL B");
+            List.of("per s", "slowest", "fastest", "p50 ms", "p99 ms", "p99.9 ms", "written B");
 
-    static final List<String> RESOURCE_HEADERS = List.of("CPU, \u00b5s per operation", "memory, MB");
+    static final List<String> RESOURCE_HEADERS =
+            List.of("CPU, \u00b5s per operation", "memory of all nodes, MB", "their disks");
 
-    static MeasurementRow of(MeasurementResult result, BenchmarkResults results) {
+    static MeasurementRow of(MeasurementResult result) {
         return new MeasurementRow(
                 result.measurement().subject().title(),
                 List.of(
@@ -26,26 +25,25 @@ record MeasurementRow(String name, List<String> figures, List<String> resources)
                         millis(result.percentileMillis(50)),
                         millis(result.percentileMillis(99)),
                         millis(result.percentileMillis(99.9)),
-                        ratioToEtcd(result, results),
-                        walBytes(result)),
-                List.of(formatByKind(result.cpuMicrosPerOperation()), formatByKind(result.peakMemoryMegabytes())));
+                        "%,d".formatted(result.writtenBytesPerOperation())),
+                List.of(
+                        formatByKind(result.cpuMicrosPerOperation()),
+                        formatByKind(result.peakMemoryMegabytes()),
+                        result.rounds().get(result.rounds().size() - 1).disk().toString()));
     }
 
     private static String millis(double millis) {
         return "%,.2f".formatted(millis);
     }
 
-    private static String ratioToEtcd(MeasurementResult result, BenchmarkResults results) {
-        Optional<Double> ratio =
-                result.measurement().subject() == Subject.ETCD ? Optional.empty() : results.ratio(result, Subject.ETCD);
-        return ratio.map("%.2f"::formatted).orElse("");
-    }
-
-    private static String walBytes(MeasurementResult result) {
-        Workload workload = result.measurement().workload();
-        return result.walBytesPerOperation() > 0 && workload.readPercent() == 0
-                ? "%,.0f".formatted(result.walBytesPerOperation())
-                : "";
+    /** Returns the rate, the median and the 99th percentile, each divided by that of the other result. */
+    static String ratios(MeasurementResult result, MeasurementResult other) {
+        return "%s: rate %.2f, p50 %.2f, p99 %.2f"
+                .formatted(
+                        other.measurement().subject().title(),
+                        result.rate() / other.rate(),
+                        result.percentileMillis(50) / other.percentileMillis(50),
+                        result.percentileMillis(99) / other.percentileMillis(99));
     }
 
     private static String formatByKind(Map<ProcessKind, Double> byKind) {

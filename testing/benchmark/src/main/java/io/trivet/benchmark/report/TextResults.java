@@ -1,6 +1,7 @@
 package io.trivet.benchmark.report;
 
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import java.util.List;
 import java.util.Optional;
@@ -21,28 +22,36 @@ public record TextResults(BenchmarkResults results) {
     private String machine() {
         StringBuilder text = new StringBuilder();
         results.machine().forEach((name, value) -> text.append(FACT.formatted(name, value)));
-        String idle = results.idleCores().entrySet().stream()
-                .map(each -> "%s %.1f %%".formatted(each.getKey().title(), each.getValue() * 100))
-                .collect(Collectors.joining(", ", "", " of one core"));
-        return (results.idleCores().isEmpty() ? text : text.append(FACT.formatted("idle", idle))).toString();
+        return text.toString();
     }
 
     private String figures() {
         return lines(line("", MeasurementRow.HEADERS), result -> {
-            MeasurementRow row = MeasurementRow.of(result, results);
+            MeasurementRow row = MeasurementRow.of(result);
             return line(row.name(), row.figures())
+                    + ratiosToEtcd(result)
                     + MeasurementRow.warning(result).map("%n    %s"::formatted).orElse("");
         });
     }
 
+    private String ratiosToEtcd(MeasurementResult result) {
+        if (Subject.OF_ETCD.contains(result.measurement().subject())) {
+            return "";
+        }
+        return Subject.OF_ETCD.stream()
+                .flatMap(subject -> results.counterpart(result, subject).stream())
+                .map(other -> "\n    divided by " + MeasurementRow.ratios(result, other))
+                .collect(Collectors.joining());
+    }
+
     private static String line(String name, List<String> figures) {
-        return figures.stream().map(" %9s"::formatted).collect(Collectors.joining("", "  %-11s".formatted(name), ""));
+        return figures.stream().map(" %9s"::formatted).collect(Collectors.joining("", "  %-12s".formatted(name), ""));
     }
 
     private String resources() {
         return lines(String.join("; ", MeasurementRow.RESOURCE_HEADERS), result -> {
-            MeasurementRow row = MeasurementRow.of(result, results);
-            return "  %-11s %s".formatted(row.name(), String.join("; ", row.resources()));
+            MeasurementRow row = MeasurementRow.of(result);
+            return "  %-12s %s".formatted(row.name(), String.join("; ", row.resources()));
         });
     }
 

@@ -7,14 +7,14 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.BenchmarkContext;
-import io.trivet.benchmark.system.TrivetSystem;
+import io.trivet.benchmark.system.LocalTrivet;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Measures how much a refill slows the clients down, and how fast rows move on an idle cluster. */
-record DataMoves(TrivetSystem trivet, BenchmarkContext context, ScaleFigures figures, DataSet data) {
+record DataMoves(LocalTrivet trivet, BenchmarkContext context, ScaleFigures figures, DataSet data) {
     private static final int REFILLED = 2;
     private static final Duration SAMPLE_TIME = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -26,9 +26,8 @@ record DataMoves(TrivetSystem trivet, BenchmarkContext context, ScaleFigures fig
     }
 
     private void refillUnderLoad(Duration warmUp) {
-        Measurement measurement = new Measurement(Workload.HALVES, data, KeyGrowth.CONNECTIONS, Subject.TRIVET);
-        Load load =
-                context.wrk(measurement, "trivet", trivet.portsWithout(REFILLED).subList(1, trivet.workers()), 0);
+        Measurement measurement = new Measurement(Workload.MIX, data, KeyGrowth.CONNECTIONS, Subject.TRIVET);
+        Load load = context.wrk(measurement, "trivet", trivet.portsWithout(REFILLED), 0);
         load.warmUp(warmUp);
         String before = name("operations per second before a refill");
         figures.measure(before, trivet, load);

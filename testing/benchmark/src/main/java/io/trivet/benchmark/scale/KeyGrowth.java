@@ -9,11 +9,10 @@ import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.scale.ScaleOptions.Part;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.EtcdSystem;
+import io.trivet.benchmark.system.LocalTrivet;
 import io.trivet.benchmark.system.SystemUnderTest;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
-import io.trivet.benchmark.system.TrivetSystem;
 import io.trivet.benchmark.tools.EtcdProcess;
-import io.trivet.local.TlsMode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +27,6 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
     static final int CONNECTIONS = 64;
     static final String LOADING = "keys loaded per second";
 
-    private static final int WORKERS = 4;
     private static final int PAGES = 200;
     private static final List<Workload> WORKLOADS = List.of(Workload.PUT, Workload.GET);
     private static final String PAGE = "ms for a page just after the load";
@@ -45,14 +43,12 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
                 withEtcd ? List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC) : List.of(Subject.TRIVET);
         try (RunningSystems systems = new RunningSystems()) {
             systems.startIfNeeded(
-                    Set.copyOf(subjects),
-                    List.of(Subject.ETCD, Subject.ETCD_GRPC),
-                    () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
+                    Set.copyOf(subjects), Subject.OF_ETCD, () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
             systems.startIfNeeded(
                     Set.copyOf(subjects),
                     Subject.OF_TRIVET,
-                    () -> TrivetSystem.start(context, options.location().port(), WORKERS, TlsMode.OFF));
-            TrivetSystem trivet = (TrivetSystem) systems.of(Subject.TRIVET);
+                    () -> LocalTrivet.start(context, options.location().port(), LocalTrivet.DEFAULT_WORKERS));
+            LocalTrivet trivet = (LocalTrivet) systems.of(Subject.TRIVET);
             for (DataSet data : sets) {
                 subjects.stream()
                         .filter(subject -> subject != Subject.ETCD_GRPC)
@@ -72,9 +68,14 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
     }
 
     private void load(Subject subject, SystemUnderTest system, DataSet data) {
+        int stored = options.dataSets().stream()
+                .filter(other -> other.keys() < data.keys() && other.prefix().equals(data.prefix()))
+                .mapToInt(DataSet::keys)
+                .max()
+                .orElse(0);
         long startNanos = System.nanoTime();
-        system.preload(data);
-        figures.add(name(subject, data, LOADING), data.keys() * 1e9 / (System.nanoTime() - startNanos));
+        system.preload(data, stored);
+        figures.add(name(subject, data, LOADING), (data.keys() - stored) * 1e9 / (System.nanoTime() - startNanos));
         List<Long> micros = IntStream.range(0, PAGES)
                 .mapToObj(node -> readPage((BulkStore) system, node, data))
                 .toList();
@@ -118,12 +119,12 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
     }
 
     /** Includes the cost of an idle cluster, such as its heartbeats. */
-    private void measureRestart(TrivetSystem trivet, DataSet data) {
+    private void measureRestart(LocalTrivet trivet, DataSet data) {
         trivet.runLocal("down");
         trivet.runLocal("-d");
-        double atStart = ScaleFigures.cpuSeconds(trivet);
+        double atStart = trivet.cpuSeconds();
         context.cancellation().sleep(options.afterRestart());
-        figures.add(name(Subject.TRIVET, data, RESTART), ScaleFigures.cpuSeconds(trivet) - atStart);
+        figures.add(name(Subject.TRIVET, data, RESTART), trivet.cpuSeconds() - atStart);
     }
 
     private void compare(DataSet data, DataSet smallest) {

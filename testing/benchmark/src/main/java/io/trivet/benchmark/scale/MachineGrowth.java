@@ -6,9 +6,8 @@ import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.EtcdSystem;
+import io.trivet.benchmark.system.LocalTrivet;
 import io.trivet.benchmark.system.SystemUnderTest;
-import io.trivet.benchmark.system.TrivetSystem;
-import io.trivet.local.TlsMode;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,8 +23,8 @@ record MachineGrowth(ScaleOptions options, ScaleFigures figures) {
     /** @param inNewDirectory runs a cluster with an empty directory of its own */
     void run(Consumer<Consumer<BenchmarkContext>> inNewDirectory) {
         for (int workers : List.of(3, 9)) {
-            inNewDirectory.accept(context -> measure(
-                    () -> TrivetSystem.start(context, options.location().port(), workers, TlsMode.OFF), TRIVET));
+            inNewDirectory.accept(context ->
+                    measure(() -> LocalTrivet.start(context, options.location().port(), workers), TRIVET));
         }
         compare(TRIVET, 9);
         for (int nodes : options.trivetOnly() ? List.<Integer>of() : List.of(3, 5)) {
@@ -43,7 +42,7 @@ record MachineGrowth(ScaleOptions options, ScaleFigures figures) {
                             .map(workload -> new Measurement(
                                     workload, DataSet.DEFAULT, CONNECTIONS_PER_MACHINE * machines, subject)))
                     .toList();
-            system.preload(DataSet.DEFAULT);
+            system.preload(DataSet.DEFAULT, 0);
             // All workers compile their code on the same cores, so a larger cluster needs longer.
             all.stream()
                     .filter(each -> each.subject().needsJitWarmUp())

@@ -3,7 +3,6 @@ package io.trivet.benchmark.scale;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LoadSample;
 import io.trivet.benchmark.report.BenchmarkResults;
-import io.trivet.benchmark.system.ProcessStatistics;
 import io.trivet.benchmark.system.SystemUnderTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,24 +31,19 @@ final class ScaleFigures {
 
     /** Adds the rate, and shows what each operation cost. */
     void measure(String name, SystemUnderTest system, Load load) {
-        system.beforeMeasurement();
+        system.beforeRound();
         load.warmUp(Duration.ofSeconds(1));
-        double before = cpuSeconds(system);
+        double before = system.cpuSeconds();
         LoadSample sample = load.run(ROUND);
         add(name, sample.rate());
         output.accept("  %.0f microseconds of CPU time each"
-                .formatted(1e6 * (cpuSeconds(system) - before) / Math.max(1, sample.operations())));
+                .formatted(1e6 * (system.cpuSeconds() - before) / Math.max(1, sample.operations())));
         countErrors(sample);
     }
 
     void countErrors(LoadSample sample) {
         errors += sample.errors();
         sample.remarks().forEach(remark -> output.accept("  " + remark));
-    }
-
-    static double cpuSeconds(SystemUnderTest system) {
-        return new ProcessStatistics(system.processes())
-                .cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
     /** Does nothing unless both figures were measured. */

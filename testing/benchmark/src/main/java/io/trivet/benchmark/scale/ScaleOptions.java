@@ -43,7 +43,7 @@ public final class ScaleOptions {
             names = "--keys",
             split = ",",
             paramLabel = "N",
-            description = "Key counts, added to one cluster in rising order (default: 100000,2000000).")
+            description = "Key counts, to which one cluster grows in turn (default: 100000,2000000).")
     private Set<Integer> keyCounts = new LinkedHashSet<>();
 
     @Option(names = "--values", paramLabel = "N", description = "The size of the values in bytes (default: 200).")

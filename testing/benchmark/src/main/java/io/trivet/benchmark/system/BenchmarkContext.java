@@ -6,7 +6,6 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
-import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
@@ -43,12 +42,6 @@ public record BenchmarkContext(
         return new BenchmarkContext(directory, wrkScript, vertx, http, terminal, cancellation);
     }
 
-    /** Returns a context for servers that need this access. It shares all resources, so do not close it. */
-    BenchmarkContext with(HttpAccess access) {
-        LocalHttpClient client = new LocalHttpClient(vertx, HTTP_TIMEOUT, MAX_CONNECTIONS_PER_NODE, access);
-        return new BenchmarkContext(directory, wrkScript, vertx, client, terminal, cancellation);
-    }
-
     /** @param api the request format, {@code trivet} or {@code etcd} */
     public Load wrk(Measurement measurement, String api, List<Integer> ports, int round) {
         DataSet data = measurement.data();
@@ -59,8 +52,9 @@ public record BenchmarkContext(
                 data.prefix(),
                 Integer.toString(data.keys()),
                 Integer.toString(data.minValueBytes()),
-                Integer.toString(data.valueBytes()));
-        return new WrkLoad(wrkScript, http.access(), ports, measurement.connections(), arguments, round, cancellation);
+                Integer.toString(data.valueBytes()),
+                measurement.workload() == Measurement.Workload.SKEWED ? "skewed" : "uniform");
+        return new WrkLoad(wrkScript, ports, measurement.connections(), arguments, round, cancellation);
     }
 
     /** Blocks for the result. Every failure becomes a {@link UserError} that names the activity. */
@@ -82,18 +76,24 @@ public record BenchmarkContext(
         return true;
     }
 
-    /** Runs a query that returns one number on every database, and adds up the results. */
-    public Future<Long> querySum(List<PostgresAccess> databases, String sql) {
-        List<Future<Long>> numbers = databases.stream()
-                .map(database ->
-                        query(database, sql).map(rows -> rows.iterator().next().getLong(0)))
-                .toList();
-        return Future.all(numbers)
-                .map(ignored -> numbers.stream().mapToLong(Future::result).sum());
+    /** Adds up all series of a metric on these nodes. */
+    long sumMetric(List<Integer> ports, String name) {
+        return ports.stream()
+                .map(port -> await("Reading metrics", HTTP_TIMEOUT, http.get(port, "/metrics")))
+                .mapToLong(response -> sumMetric(response.text(), name))
+                .sum();
+    }
+
+    static long sumMetric(String metrics, String name) {
+        return metrics.lines()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .reduce(Long::sum)
+                .orElseThrow(() -> new UserError("A node does not report the metric " + name + "."));
     }
 
     /** Runs SQL on a temporary connection. */
-    private Future<RowSet<Row>> query(PostgresAccess database, String sql) {
+    Future<RowSet<Row>> query(PostgresAccess database, String sql) {
         PgConnectOptions options = new PgConnectOptions()
                 .setHost(database.host())
                 .setPort(database.port())

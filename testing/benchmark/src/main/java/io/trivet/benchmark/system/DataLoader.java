@@ -35,11 +35,14 @@ final class DataLoader {
         this.value = data.initialValue();
     }
 
-    /** Blocks until all keys are stored. */
-    void run() {
+    /** Blocks until all keys are stored. Skips the batches before the key with this number. */
+    void run(int firstKey) {
+        storedKeys.set(firstKey);
         List<Future<Void>> writers = IntStream.range(0, PARALLEL_BATCHES)
                 .mapToObj(writer -> IntStream.iterate(
-                        writer, batch -> batch * batchSize < data.keys(), batch -> batch + PARALLEL_BATCHES))
+                        firstKey / batchSize + writer,
+                        batch -> batch * batchSize < data.keys(),
+                        batch -> batch + PARALLEL_BATCHES))
                 .map(batches -> FutureSequence.forEach(batches.boxed().toList(), this::writeBatch))
                 .toList();
         context.await("Loading " + storeName, TIMEOUT, Future.all(writers));

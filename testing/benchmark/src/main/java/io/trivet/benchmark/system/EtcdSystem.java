@@ -100,8 +100,8 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     }
 
     @Override
-    public void preload(DataSet data) {
-        new DataLoader(context, data, "etcd", BulkLoad.KEYS_PER_REQUEST, this).run();
+    public void preload(DataSet data, int firstKey) {
+        new DataLoader(context, data, "etcd", BulkLoad.KEYS_PER_REQUEST, this).run(firstKey);
     }
 
     @Override
@@ -147,11 +147,11 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     }
 
     /**
-     * Compacts the history between measurements, so that they do not bear that cost. Without compaction, etcd keeps
+     * Compacts the history between rounds, so that they do not bear that cost. Without compaction, etcd keeps
      * every old value.
      */
     @Override
-    public void beforeMeasurement() {
+    public void beforeRound() {
         Future<JsonObject> compacted = call(0, "/v3/kv/range", new JsonObject().put("key", encoded("-")))
                 .compose(response -> call(
                         0,
@@ -175,6 +175,19 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     @Override
     public List<List<Long>> machines() {
         return nodes.stream().map(node -> List.of(node.process().pid())).toList();
+    }
+
+    @Override
+    public DiskUsage diskUsage() {
+        return DiskUsage.of(nodes.stream()
+                .map(node -> context.directory().resolve(node.name()).toFile())
+                .toList());
+    }
+
+    /** Every node counts every leader, including the first. */
+    @Override
+    public long failovers() {
+        return context.sumMetric(ports.subList(0, 1), "etcd_server_leader_changes_seen_total") - 1;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.tools.Checkout;
-import io.trivet.postgres.PostgresBinaries;
+import io.trivet.postgres.OwnPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 public final class MachineInfo {
     private static final Pattern PROCESSOR = Pattern.compile("(?m)^model name\\s*: (.*)$");
     private static final Pattern MEMORY = Pattern.compile("(?m)^MemTotal:\\s*(\\d+) kB");
+    private static final Pattern WRITTEN_KILOBYTES = Pattern.compile("(?m)^pgpgout (\\d+)");
     private static final int SYNC_BYTES = 4_096;
     private static final int SYNCS = 201;
 
@@ -35,8 +36,15 @@ public final class MachineInfo {
         facts.put("load before", read("/proc/loadavg").strip());
         facts.put("disk", "a sync of 4 kB takes %.2f ms (median)".formatted(medianSyncMillis(directory)));
         facts.put("Java", System.getProperty("java.runtime.version"));
-        facts.put("PostgreSQL", Integer.toString(PostgresBinaries.current().version()));
+        facts.put(
+                "PostgreSQL",
+                Integer.toString(OwnPostgres.binaries(directory.path()).version()));
         return facts;
+    }
+
+    /** Returns the bytes that the whole machine has written to its disks. */
+    public static long writtenBytes() {
+        return Long.parseLong(find(WRITTEN_KILOBYTES, "/proc/vmstat", "0")) * 1024;
     }
 
     private static String find(Pattern pattern, String file, String fallback) {

@@ -5,11 +5,9 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.postgres.PostgresAccess;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,25 +20,26 @@ public interface SystemUnderTest extends AutoCloseable {
      */
     Load createLoad(Measurement measurement, int round);
 
-    /** Stores all keys of the data set. */
-    default void preload(DataSet data) {}
+    /** Stores the keys of the data set, from the key with this number on. */
+    void preload(DataSet data, int firstKey);
 
-    /** Does maintenance that would otherwise distort the measurement. */
-    default void beforeMeasurement() {}
+    /** Does maintenance that would otherwise distort the measurements. */
+    default void beforeRound() {}
 
     Map<ProcessKind, List<Long>> processes();
+
+    default double cpuSeconds() {
+        return new ProcessStatistics(processes())
+                .cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
+    }
 
     /** Groups the processes that store data by the machine that each would run on in production. */
     List<List<Long>> machines();
 
-    default List<PostgresAccess> databases() {
-        return List.of();
-    }
+    DiskUsage diskUsage();
 
-    /** Returns the largest heap use of any worker, including garbage, or 0 for a system without workers. */
-    default double maxHeapMegabytes() {
-        return 0;
-    }
+    /** Returns how often a leader has been replaced since the start. */
+    long failovers();
 
     @Override
     void close();
@@ -61,12 +60,6 @@ public interface SystemUnderTest extends AutoCloseable {
 
         public SystemUnderTest of(Subject subject) {
             return bySubject.get(subject);
-        }
-
-        public Set<SystemUnderTest> of(List<Subject> subjects) {
-            Set<SystemUnderTest> systems = new LinkedHashSet<>();
-            subjects.forEach(subject -> systems.add(of(subject)));
-            return systems;
         }
 
         public List<SystemUnderTest> all() {

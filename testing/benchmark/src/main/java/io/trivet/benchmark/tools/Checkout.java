@@ -8,6 +8,9 @@ public final class Checkout {
     public static final Path ROOT = Path.of(System.getProperty("trivet.root", "."));
     public static final String LOCAL_SCRIPT = ROOT.resolve("deploy/local").toString();
 
+    public static final String PROGRAM =
+            ROOT.resolve("deploy/distribution/target/trivet/bin/trivet").toString();
+
     private Checkout() {}
 
     public static String commit() {

@@ -23,7 +23,6 @@ public final class ClusterLocation {
         return dataDirectory;
     }
 
-    /** Returns the controller's port. The workers use the following ports. */
     public int port() {
         return port;
     }

@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 /** One node of a local etcd cluster, for comparisons with Trivet. It keeps its data across restarts. */
 public final class EtcdProcess implements AutoCloseable {
     public static final int DEFAULT_NODES = 3;
+    /** The memory for each node of etcd, and for each node of Trivet with its PostgreSQL. */
+    public static final String NODE_MEMORY = "2GiB";
+
     /** Below the ephemeral port range. Otherwise a restarted node could find its port taken. */
     private static final int LOWEST_PORT = 23_790;
 
@@ -81,6 +84,9 @@ public final class EtcdProcess implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         // The user's ETCD_ variables would conflict with the command line.
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD_"));
+        builder.environment().put("GOMEMLIMIT", NODE_MEMORY);
+        // By default, a compaction sleeps for 10 s for each million keys.
+        builder.environment().put("ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT", "100000");
         try {
             return new ProcessControl(builder.start().pid(), directory.toString());
         } catch (IOException e) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BulkLoadTest {
@@ -52,7 +53,7 @@ class BulkLoadTest {
 
     @Test
     void listFailsIfAKeyIsMissing() {
-        load(Workload.BATCH, 0).warmUp(Duration.ZERO);
+        IntStream.range(0, DATA.keys()).mapToObj(DATA::key).forEach(stored::add);
         assertEquals(2_500, load(Workload.LIST, 0).run(Duration.ZERO).operations());
         stored.remove(DATA.key(1_000));
         assertThrows(UserError.class, () -> load(Workload.LIST, 0).run(Duration.ZERO));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
-import io.trivet.local.tools.HttpAccess;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,7 +18,10 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +36,8 @@ class LoadScriptIT {
 
     private static Queue<Sent> sent(String api, int readPercent) {
         Queue<Sent> all = new ConcurrentLinkedQueue<>();
-        List<String> arguments = List.of(api, Integer.toString(readPercent), "0", DATA.prefix(), "1000", "10", "10");
+        List<String> arguments =
+                List.of(api, Integer.toString(readPercent), "0", DATA.prefix(), "1000", "10", "10", "uniform");
         LoadSample sample = run(arguments, 200, all);
         assertEquals(0, sample.errors());
         assertTrue(sample.operations() > 0);
@@ -55,8 +58,7 @@ class LoadScriptIT {
                             .listen(0, "127.0.0.1"));
             Path script = Path.of("src/main/resources/io/trivet/benchmark/load.lua");
             List<Integer> ports = List.of(server.actualPort());
-            return new WrkLoad(script, HttpAccess.PLAIN, ports, 2, arguments, 0, new Cancellation())
-                    .run(Duration.ofSeconds(1));
+            return new WrkLoad(script, ports, 2, arguments, 0, new Cancellation()).run(Duration.ofSeconds(1));
         } finally {
             vertx.close();
         }
@@ -87,11 +89,27 @@ class LoadScriptIT {
 
     @Test
     void loadWithDeletesAcceptsNoErrorExceptNotFound() {
-        List<String> arguments = List.of("trivet", "50", "10", DATA.prefix(), "1000", "50", "2000");
+        List<String> arguments = List.of("trivet", "50", "10", DATA.prefix(), "1000", "50", "2000", "uniform");
         Queue<Sent> all = new ConcurrentLinkedQueue<>();
         assertEquals(0, run(arguments, 404, all).errors());
         assertEquals(0, run(arguments, 503, all).operations());
         all.forEach(each -> assertIsKey(each.path.substring("/v1/kv/".length())));
+    }
+
+    @Test
+    void skewedRequestsPreferTheSameKeysAsInJava() {
+        Set<String> popular = IntStream.range(0, 500)
+                .mapToObj(i -> "/v1/kv/" + DATA.key(DATA.skewedNumber(i / 1_000.0)))
+                .collect(Collectors.toSet());
+        Queue<Sent> all = new ConcurrentLinkedQueue<>();
+        while (all.size() < 1_000) {
+            assertTrue(run(List.of("trivet", "50", "0", DATA.prefix(), "1000", "10", "10", "skewed"), 200, all)
+                            .operations()
+                    > 0);
+        }
+        double hits = all.stream().map(Sent::path).filter(popular::contains).count();
+        assertEquals(33, popular.size());
+        assertEquals(0.5, hits / all.size(), 0.1);
     }
 
     @Test

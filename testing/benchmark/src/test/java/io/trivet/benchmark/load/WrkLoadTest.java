@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.local.tools.Cancellation;
-import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +22,7 @@ class WrkLoadTest {
 
     private static List<Integer> distribution(int nodes, int connections, int first) {
         List<Integer> ports = IntStream.range(0, nodes).boxed().toList();
-        WrkLoad wrk = new WrkLoad(
-                Path.of("load.lua"), HttpAccess.PLAIN, ports, connections, List.of(), first, new Cancellation());
+        WrkLoad wrk = new WrkLoad(Path.of("load.lua"), ports, connections, List.of(), first, new Cancellation());
         return ports.stream().map(wrk::connectionsTo).toList();
     }
 

@@ -9,7 +9,7 @@ class DataSetTest {
     @Test
     void keysAreWholeGroupsOfThreeBytes() {
         assertEquals(18, DataSet.DEFAULT.key(0).length());
-        assertEquals(18, DataSet.MANY_KEYS.key(DataSet.MAX_KEYS - 1).length());
+        assertEquals(18, DataSet.DEFAULT.key(DataSet.MAX_KEYS - 1).length());
         assertEquals(
                 9,
                 new DataSet(DataSet.MAX_KEYS, DataSet.MAX_VALUE_BYTES).prefix().length());
@@ -17,7 +17,12 @@ class DataSetTest {
 
     @Test
     void dataSetsHaveDistinctPrefixes() {
-        assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.LARGE_VALUES.prefix());
-        assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.MANY_KEYS.prefix());
+        assertNotEquals(DataSet.DEFAULT.prefix(), DataSet.BULK.prefix());
+        assertNotEquals(DataSet.FEW_ACCOUNTS.prefix(), DataSet.MANY_ACCOUNTS.prefix());
+    }
+
+    @Test
+    void aLargerDataSetContainsTheSmallerOne() {
+        assertEquals(DataSet.DEFAULT.key(7), new DataSet(1_000_000, 200).key(7));
     }
 }

@@ -10,6 +10,7 @@ import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.report.BenchmarkResults.MeasurementResult;
 import io.trivet.benchmark.report.BenchmarkResults.RoundResult;
+import io.trivet.benchmark.system.DiskUsage;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class ComparisonChartTest {
                 result(Workload.MIX, Subject.TRIVET, 30, 0),
                 result(Workload.PUT, Subject.ETCD, 1_000, 0),
                 result(Workload.MIX, Subject.ETCD, 120, 0));
-        assertEquals(List.of("put, 64 connections", "95 % get, 5 % put, 64 connections"), find(svg, "//tspan"));
+        assertEquals(List.of("put, 64 connections", "50 % get, 50 % put, 64 connections"), find(svg, "//tspan"));
         assertEquals(List.of("480", "240", "120", "480"), find(svg, "//g/rect/@width"));
         assertEquals(
                 List.of("Trivet", "2,000", "etcd, JSON", "1,000", "Trivet", "30", "etcd, JSON", "120"),
@@ -47,11 +48,11 @@ class ComparisonChartTest {
         LoadSample sample = new LoadSample(rate, errors, 1, LatencyHistogram.of(List.of()), List.of());
         return new MeasurementResult(
                 new Measurement(workload, DataSet.DEFAULT, 64, subject),
-                List.of(new RoundResult(sample, Map.of(), 0, Map.of(), 0)));
+                List.of(new RoundResult(sample, Map.of(), 0, Map.of(), DiskUsage.NONE, 0)));
     }
 
     private static String chart(MeasurementResult... results) {
-        return new ComparisonChart(new BenchmarkResults(Map.of(), Map.of(), List.of(results))).svg();
+        return new ComparisonChart(new BenchmarkResults(Map.of(), List.of(results))).svg();
     }
 
     /** Drops the namespace, which every step of the path would otherwise have to name. */
