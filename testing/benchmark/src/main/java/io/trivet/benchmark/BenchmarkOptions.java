@@ -23,12 +23,12 @@ import picocli.CommandLine.ScopeType;
 
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """
-                %nCompares three nodes of Trivet with three nodes of etcd, with 2 GiB for each node. Both use the same disk \
-        and are measured in turn. The report shows the median of the rounds. All processes and their data are removed \
-        afterwards.
+                %nCompares three nodes of Trivet with three nodes of etcd, with 2 GiB for each node. Both use the \
+                same disk and are measured in turn. The report shows the median of the rounds. All processes and \
+                their data are removed afterwards.
 
-        Without options, the benchmark runs all workloads except mix, which takes about 45 minutes.
-        """, footer = """
+                Without options, the benchmark runs all workloads except mix, which takes about 45 minutes.
+                """, footer = """
                 %nRequires Linux and the Debian packages wrk and etcd-server.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
 final class BenchmarkOptions {
@@ -38,7 +38,7 @@ final class BenchmarkOptions {
                     Stream.of(Workload.values()).map(Workload::optionName), Stream.of(LOCAL))
             .toList();
 
-    @Option(names = "--quick", description = "One round of put, get, skewed and hot on 10,000 keys (about 6 minutes).")
+    @Option(names = "--quick", description = "One round of put, get, skewed and hot on 10,000 keys (about 7 minutes).")
     private boolean quick;
 
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = """
@@ -61,7 +61,7 @@ final class BenchmarkOptions {
             names = "--connections",
             split = ",",
             paramLabel = "N",
-            description = "Connection counts such as 64,256. They do not apply to batch, list and local.")
+            description = "Connection counts, such as 64,256. They do not apply to batch, list and local.")
     private Set<Integer> connections = new LinkedHashSet<>();
 
     @Option(
@@ -78,7 +78,7 @@ final class BenchmarkOptions {
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Seconds of JIT warm-up after the start (default: 60). Further loads get a sixth.")
+            description = "Seconds of JIT warm-up for gets and puts (default: 60). Further loads get a sixth.")
     private int warmUpSeconds = 60;
 
     @Option(

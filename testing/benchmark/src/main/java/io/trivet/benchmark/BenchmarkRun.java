@@ -103,7 +103,9 @@ final class BenchmarkRun {
 
     /** Warms up the JIT compilers, once for each load. A JVM is several times slower just after it starts. */
     private void warmUp(Measurement load, Duration first) {
-        Duration duration = warmedUp.isEmpty() ? first : first.dividedBy(LATER_WARM_UP_DIVISOR);
+        // The gRPC client gets as much time for its gets and puts as Trivet does.
+        boolean isFirst = warmedUp.isEmpty() || load.workload() == Workload.MIX;
+        Duration duration = isFirst ? first : first.dividedBy(LATER_WARM_UP_DIVISOR);
         if (load.subject().needsJitWarmUp()
                 && duration.toSeconds() > 0
                 && warmedUp.add(Map.entry(load.workload(), load.subject()))) {

@@ -4,7 +4,7 @@ import java.io.File;
 import java.util.List;
 import java.util.Set;
 
-/** The size of a system's files on all its nodes. The write-ahead log is separate, because it does not grow with the keys. */
+/** The size of a system's files on all its nodes. The WAL is separate, because it does not grow with the keys. */
 public record DiskUsage(long dataBytes, long walBytes) {
 
     public static final DiskUsage NONE = new DiskUsage(0, 0);

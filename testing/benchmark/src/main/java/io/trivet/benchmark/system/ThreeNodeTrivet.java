@@ -20,7 +20,7 @@ public final class ThreeNodeTrivet extends TrivetSystem {
 
     private static final int NODES = 3;
     private static final int CLUSTER_PORT_OFFSET = 50;
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** By default, each node would start event loops for all cores of the shared machine. */
     private static final int EVENT_LOOPS = Math.max(1, 2 * Runtime.getRuntime().availableProcessors() / NODES);
