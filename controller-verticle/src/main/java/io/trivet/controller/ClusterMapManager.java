@@ -57,7 +57,6 @@ final class ClusterMapManager {
     private final MapMaintenance maintenance;
     private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
-    private final BallotGenerator searchBallots;
     private final CommandOrder order = new CommandOrder();
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
@@ -86,7 +85,6 @@ final class ClusterMapManager {
         this.maintenance = maintenance;
         this.candidacy = candidacy;
         this.ballots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
-        this.searchBallots = new BallotGenerator(candidacy.proposerNumber(), Ballot.NONE);
     }
 
     /** @param exit gets the reason if this release does not fit the chosen map */
@@ -136,9 +134,7 @@ final class ClusterMapManager {
     private void prepare(PartitionConfig mapVoters, Optional<ClusterMap> first) {
         ReplicatedClusterMap attempt = lead(mapVoters, first);
         attempt.elected()
-                .compose(
-                        elected -> change(attempt, known -> known.isPresent() ? Optional.empty() : first),
-                        lost -> useChosen(attempt.findMapAfter(maps.newest(), searchBallots)))
+                .compose(elected -> change(attempt, known -> known.isPresent() ? Optional.empty() : first))
                 .onFailure(cause -> LOG.debug("Not yet the leader of the cluster map: {}", cause.getMessage()));
     }
 
@@ -160,15 +156,14 @@ final class ClusterMapManager {
 
     private Future<Optional<ClusterMap>> change(
             ReplicatedClusterMap replicatedMap, UnaryOperator<Optional<ClusterMap>> change) {
-        return useChosen(replicatedMap.update(change));
-    }
-
-    private Future<Optional<ClusterMap>> useChosen(Future<Optional<ClusterMap>> result) {
-        return result.onSuccess(chosen -> chosen.ifPresent(this::announce)).onFailure(cause -> {
-            if (cause instanceof ClusterMapCodec.LaterVersionException) {
-                exitAsMisfit.accept(cause.getMessage());
-            }
-        });
+        return replicatedMap
+                .update(change)
+                .onSuccess(chosen -> chosen.ifPresent(this::announce))
+                .onFailure(cause -> {
+                    if (cause instanceof ClusterMapCodec.LaterVersionException) {
+                        exitAsMisfit.accept(cause.getMessage());
+                    }
+                });
     }
 
     private void announce(ClusterMap map) {

@@ -17,6 +17,9 @@ import java.util.Optional;
  *
  * <p>Once a map exists, a voter is used only if its heartbeat has a number, which shows that it passed the lineage
  * check. A voter whose database was restored from a backup has forgotten its promises and must not vote.
+ *
+ * <p>A voter enters an epoch only after it has the map that names the epoch. Otherwise a crash of this controller could
+ * leave the voters in an epoch that no other controller can learn.
  */
 final class MapVoterClient implements ReplicaClient {
     private static final long TIMEOUT_MILLIS = 5_000;
@@ -25,6 +28,8 @@ final class MapVoterClient implements ReplicaClient {
     private final WorkerDiscovery discovery;
     private final ClusterMapTracker maps;
     private final Optional<ClusterMap> proposed;
+    private int preparedEpoch;
+    private long requiredMapVersion;
 
     MapVoterClient(
             RpcEndpoint endpoint, WorkerDiscovery discovery, ClusterMapTracker maps, Optional<ClusterMap> proposed) {
@@ -36,6 +41,11 @@ final class MapVoterClient implements ReplicaClient {
 
     @Override
     public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        if (request instanceof ReplicaRequest.Prepare prepare
+                && prepare.config().epoch() > preparedEpoch) {
+            preparedEpoch = prepare.config().epoch();
+            requiredMapVersion = maps.version();
+        }
         return maps.newest()
                 .or(() -> proposed)
                 .flatMap(map -> map.worker(worker))
@@ -43,6 +53,7 @@ final class MapVoterClient implements ReplicaClient {
                 .flatMap(discovery::worker)
                 .filter(node -> maps.newest().isEmpty()
                         || node.heartbeat().node().number().isPresent())
+                .filter(node -> node.heartbeat().mapVersion() >= requiredMapVersion)
                 .map(WorkerDiscovery::mapVoterAddress)
                 .map(address -> endpoint.send(address, new RpcRequest.ToReplica(request), TIMEOUT_MILLIS))
                 .orElseGet(() -> Future.failedFuture("map voter " + worker + " is not available"))

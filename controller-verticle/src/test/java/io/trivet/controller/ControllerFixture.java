@@ -30,6 +30,7 @@ final class ControllerFixture {
         final InMemoryNode node;
         final ClusterMapManager mapManager;
         final List<String> exits = new ArrayList<>();
+        boolean losesMaps;
         private int delivered;
 
         private TestController(String name) {
@@ -59,7 +60,7 @@ final class ControllerFixture {
 
         private void deliver() {
             List<Buffer> published = node.published();
-            for (; delivered < published.size(); delivered++) {
+            for (; !losesMaps && delivered < published.size(); delivered++) {
                 Buffer map = published.get(delivered);
                 workers.forEach(worker -> worker.node.scheduler().deliver(() -> worker.maps.receivePublished(map)));
                 controllers.forEach(

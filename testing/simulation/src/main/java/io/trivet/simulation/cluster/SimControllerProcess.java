@@ -35,7 +35,6 @@ final class SimControllerProcess {
     private final int number;
     private final Release release;
     private final BallotGenerator ballots;
-    private final BallotGenerator searchBallots;
     private final RandomPlanner planner;
     private final Map<UUID, LastHeartbeat> heartbeats = new TreeMap<>();
     private Optional<ClusterMap> map = Optional.empty();
@@ -55,7 +54,6 @@ final class SimControllerProcess {
         this.release = node.installed();
         this.number = WorkerSet.CONTROLLER_BIT | cluster.random().below(WorkerSet.CONTROLLER_BIT);
         this.ballots = new BallotGenerator(number, Ballot.NONE);
-        this.searchBallots = new BallotGenerator(number, Ballot.NONE);
         this.planner = new RandomPlanner(cluster, this);
     }
 
@@ -157,9 +155,7 @@ final class SimControllerProcess {
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, release);
         replicatedMap = Optional.of(attempt);
         attempt.elected()
-                .compose(
-                        elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first),
-                        lost -> attempt.findMapAfter(map, searchBallots))
+                .compose(elected -> attempt.update(known -> known.isPresent() ? Optional.empty() : first))
                 .onSuccess(chosen -> chosen.ifPresent(this::onMapChosen))
                 .onFailure(cause -> {
                     if (cause instanceof ClusterMapCodec.LaterVersionException) {
@@ -168,8 +164,18 @@ final class SimControllerProcess {
                 });
     }
 
+    /** As in production, a voter gets no prepare before it has the map that names the epoch. */
     private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-        return cluster.call(node.address(), worker, time, process -> process.handle(request));
+        int epoch = request instanceof ReplicaRequest.Prepare prepare
+                ? prepare.config().epoch()
+                : 0;
+        return cluster.call(
+                node.address(),
+                worker,
+                time,
+                process -> process.map().map(known -> known.mapVoters().epoch()).orElse(0) < epoch
+                        ? Future.failedFuture("the voter lacks the map")
+                        : process.handle(request));
     }
 
     private void onMapChosen(ClusterMap newest) {

@@ -12,7 +12,6 @@ import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -30,7 +29,6 @@ public final class Proposer {
     private final Consumer<Ballot> onRefused;
     private WorkerSet promised = WorkerSet.empty();
     private WorkerSet preparing = WorkerSet.empty();
-    private Optional<PartitionConfig> newerConfig = Optional.empty();
     private boolean ended;
 
     Proposer(ReplicaEnvironment env, int partition, PartitionConfig config, Ballot ballot, Consumer<Ballot> onRefused) {
@@ -114,16 +112,9 @@ public final class Proposer {
 
     private void onWrongEpoch(int worker, ReplicaRequest request, ReplicaResponse.WrongEpoch wrong) {
         int seen = wrong.newest().map(PartitionConfig::epoch).orElse(-1);
-        if (seen > config.epoch()) {
-            newerConfig = wrong.newest();
-        } else if (!(request instanceof ReplicaRequest.Prepare)) {
+        if (seen <= config.epoch() && !(request instanceof ReplicaRequest.Prepare)) {
             prepareAgain(worker);
         }
-    }
-
-    /** The config of a later epoch, if a replica has answered with one. */
-    public Optional<PartitionConfig> newerConfig() {
-        return newerConfig;
     }
 
     private void prepareAgain(int worker) {

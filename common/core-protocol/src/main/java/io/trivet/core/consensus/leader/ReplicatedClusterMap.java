@@ -30,11 +30,8 @@ public final class ReplicatedClusterMap {
     private final Leadership leadership;
     private final KeyCache cache;
     private final Release release;
-    private final ReplicaEnvironment env;
-    private boolean resigned;
 
-    private ReplicatedClusterMap(Leader leader, Release release, ReplicaEnvironment env) {
-        this.env = env;
+    private ReplicatedClusterMap(Leader leader, Release release) {
         this.leadership = leader.leadership();
         this.cache = leader.cache();
         this.release = release;
@@ -47,40 +44,12 @@ public final class ReplicatedClusterMap {
         LaneResources lane = new LaneResources(env);
         Leader leader = new Leader(lane, ClusterMap.MAP_PARTITION, mapVoters, ballot.orElse(Ballot.NONE), ballots);
         leader.leadership().prepare();
-        return new ReplicatedClusterMap(leader, release, env);
+        return new ReplicatedClusterMap(leader, release);
     }
 
     /** Succeeds when a quorum of the map voters has promised. */
     public Future<Void> elected() {
         return leadership.elected();
-    }
-
-    /**
-     * After a failed election, reads the map through the newer config that a voter has answered with. All nodes that
-     * knew that map may have crashed before they saved it, and the old config can then never win again.
-     *
-     * @param ballots only for these reads, because a generator never returns to an earlier epoch
-     */
-    public Future<Optional<ClusterMap>> findMapAfter(Optional<ClusterMap> known, BallotGenerator ballots) {
-        Optional<PartitionConfig> newer = known.flatMap(
-                map -> leadership.proposer().newerConfig().filter(config -> isStepOfChange(map.mapVoters(), config)));
-        if (resigned || newer.isEmpty()) {
-            return Future.succeededFuture(Optional.empty());
-        }
-        PartitionConfig voters = newer.get();
-        ReplicatedClusterMap reader = prepare(env, voters, ballots, release);
-        return reader.elected()
-                .compose(elected -> reader.update(any -> Optional.empty()))
-                .andThen(read -> reader.resign("the map was only read"))
-                .map(read -> read.filter(
-                        map -> map.mapVoters().equals(voters) || map.mapVoters().epoch() > voters.epoch()));
-    }
-
-    /** Any other config, even that of an abort, may come from an unfinished recovery, whose map is not chosen (F15). */
-    private static boolean isStepOfChange(PartitionConfig known, PartitionConfig reported) {
-        return reported.isJoint()
-                ? reported.epoch() > known.epoch()
-                : known.isJoint() && reported.equals(known.completeChange());
     }
 
     /**
@@ -107,7 +76,6 @@ public final class ReplicatedClusterMap {
     }
 
     public void resign(String reason) {
-        resigned = true;
         leadership.resign(reason);
     }
 

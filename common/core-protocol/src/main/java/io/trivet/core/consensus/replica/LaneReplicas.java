@@ -130,8 +130,13 @@ public final class LaneReplicas {
             return Future.succeededFuture();
         }
         List<Future<Void>> stored = new ArrayList<>();
-        if (newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.FIRST_CLUSTER_VERSION)) {
-            // The database must shut out older releases before it holds anything that they would overlook.
+        // The database must shut out older releases before it holds anything that they would overlook.
+        boolean upgraded =
+                newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.FIRST_CLUSTER_VERSION);
+        // A map voter refuses earlier epochs, so it must be able to tell controllers the new one even after a crash.
+        boolean newVoters = newer.mapVoters().epoch()
+                > map.map(known -> known.mapVoters().epoch()).orElse(0);
+        if (upgraded || newVoters && belongsToLane.test(ClusterMap.MAP_PARTITION)) {
             stored.add(storage.saveMap(newer));
         }
         map = Optional.of(newer);
