@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -90,6 +91,12 @@ final class PostgresSupervisor {
                     return null;
                 },
                 false);
+    }
+
+    /** Lets {@code trivet refill} recognize the cluster even if the database is damaged. */
+    void noteClusterId(UUID id) {
+        context.executeBlocking(Executors.callable(() -> postgres.orElseThrow().noteClusterId(id.toString())))
+                .onFailure(cause -> LOG.warn("Cannot note the cluster for 'trivet refill': {}", cause.getMessage()));
     }
 
     /** Says why the server is not running. Any thread may call this. */

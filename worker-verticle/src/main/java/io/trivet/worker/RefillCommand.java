@@ -94,6 +94,7 @@ public final class RefillCommand implements Callable<Integer> {
     private WorkerSettings settings;
     private StoreContext store;
     private Optional<SavedMap> saved = Optional.empty();
+    private Optional<String> clusterId = Optional.empty();
     private Context loop;
     private Scheduler scheduler;
     private ClusterMembership membership;
@@ -178,6 +179,7 @@ public final class RefillCommand implements Callable<Integer> {
                     + " right, start the worker, and the other workers will fill it");
         }
         try (OwnPostgres postgres = OwnPostgres.lock(dataDir)) {
+            clusterId = postgres.clusterId();
             checkAndConfirm();
             print("Kept the old database in " + postgres.setAside() + ". Delete it after the refill.");
         }
@@ -231,6 +233,7 @@ public final class RefillCommand implements Callable<Integer> {
         RefillQuorumCheck check = new RefillQuorumCheck(
                 worker -> saved.map(own -> own.identity().equals(worker.identity()))
                         .orElse(worker.name().equals(settings.server().name())),
+                clusterId,
                 membership.maps().newest(),
                 membership.nodeList().liveNodes());
         Optional<String> objection = check.objection();

@@ -17,9 +17,11 @@ import java.util.stream.IntStream;
  * partition and for the cluster map, because every quorum knows all confirmed writes.
  *
  * @param isOwn recognizes the worker whose database is to be emptied
+ * @param clusterId the cluster that the worker has noted in its {@code DATA_DIR}
  * @param live the nodes that send heartbeats
  */
-record RefillQuorumCheck(Predicate<WorkerInfo> isOwn, Optional<ClusterMap> newestMap, List<NodeInfo> live) {
+record RefillQuorumCheck(
+        Predicate<WorkerInfo> isOwn, Optional<String> clusterId, Optional<ClusterMap> newestMap, List<NodeInfo> live) {
 
     static final String ONE_REPLICA =
             "A cluster with one replica cannot refill a worker. Use 'trivet backup' and 'trivet restore' there";
@@ -34,6 +36,10 @@ record RefillQuorumCheck(Predicate<WorkerInfo> isOwn, Optional<ClusterMap> newes
                     + " Start the other workers, and check SEED_NODES. " + ONE_REPLICA);
         }
         ClusterMap map = current.get();
+        if (clusterId.isPresent() && !clusterId.get().equals(map.clusterId().toString())) {
+            return Optional.of("the database belongs to cluster " + clusterId.get() + ", but the other nodes belong to "
+                    + map.clusterId() + ". Check DATA_DIR and SEED_NODES");
+        }
         WorkerSet serving = WorkerSet.of(live.stream()
                 .map(NodeInfo::heartbeat)
                 .filter(heartbeat -> heartbeat.store().status() == Heartbeat.Status.HEALTHY)

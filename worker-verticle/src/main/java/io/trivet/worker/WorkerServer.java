@@ -232,6 +232,7 @@ final class WorkerServer implements NodeServer, LineageSource {
     private void onNewMap(ClusterMap map, WorkerState state) {
         if (number == UNNUMBERED) {
             lanes.runOnAll(lane -> lane.pause(Lane.AWAITING_LINEAGE_CHECK));
+            ownPostgres.ifPresent(own -> own.noteClusterId(map.clusterId()));
         }
         lanes.runOnAll(lane -> lane.updateMap(map));
         saveLastSeen(state);

@@ -11,6 +11,7 @@ import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Asks whether worker 1 may be emptied. Workers 0, 1 and 2 hold all partitions and the cluster map. */
@@ -31,6 +32,7 @@ final class RefillQuorumCheckTest {
     private Optional<String> objection(ClusterMap newest) {
         return new RefillQuorumCheck(
                         worker -> worker.number() == 1,
+                        Optional.of(map.clusterId().toString()),
                         Optional.of(newest),
                         here.nodeList().liveNodes())
                 .objection();
@@ -55,6 +57,12 @@ final class RefillQuorumCheckTest {
         serve(map.version(), 0, 2);
         assertObjects("no quorum without w1,", map.withPartition(5, WITHOUT_WORKER_2, 0));
         assertObjects("no quorum without w1,", map.withMapVoters(WITHOUT_WORKER_2));
+    }
+
+    @Test
+    void doesNotTrustTheQuorumOfAnotherCluster() {
+        serve(map.version(), 0, 2);
+        assertObjects("belongs to cluster " + map.clusterId(), MembershipSamples.map(new UUID(7, 7), 6));
     }
 
     @Test

@@ -22,6 +22,7 @@ public final class OwnPostgres implements AutoCloseable {
     /** This setting of the server is true if the lock on its database lasts as long as the process that holds the lock. */
     public static final String LOCKED_SETTING = "trivet.locked";
 
+    private static final String CLUSTER_ID_FILE = "cluster-id";
     private static final long MAX_LOG_BYTES = 1 << 20;
 
     /** Less than one WAL file. */
@@ -150,6 +151,21 @@ public final class OwnPostgres implements AutoCloseable {
             logOffset = files.logSize();
             return text.lines().toList();
         });
+    }
+
+    /** Returns the id of the database's cluster without starting the server, if the worker has noted that id. */
+    public Optional<String> clusterId() {
+        Path file = files.home().resolve(CLUSTER_ID_FILE);
+        String text =
+                PostgresException.wrapIo("Cannot read " + file, () -> Files.exists(file) ? Files.readString(file) : "");
+        return text.lines().findFirst();
+    }
+
+    public void noteClusterId(String id) {
+        Path file = files.home().resolve(CLUSTER_ID_FILE);
+        if (!clusterId().equals(Optional.of(id))) {
+            PostgresException.wrapIo("Cannot write " + file, () -> Files.writeString(file, id + "\n"));
+        }
     }
 
     /** Renames the stopped database, so that the next start creates an empty one. Returns its new path. */

@@ -79,9 +79,13 @@ class OneProgramIT {
         postgres().start(0);
         Process next = start(0, dataDir.toString());
         awaitValue();
+        String report = send("GET", "/v1/report", "").body();
         next.destroy();
         assertExits(143, "", next);
         assertFalse(postgres().isRunning());
+        try (OwnPostgres stopped = OwnPostgres.lock(dataDir)) {
+            assertTrue(report.contains(stopped.clusterId().orElseThrow()), report);
+        }
 
         Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
         assertExits(2, "PostgreSQL 13, which is not installed", start(0, dataDir.toString(), "--check"));
