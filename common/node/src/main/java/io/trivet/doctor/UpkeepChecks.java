@@ -78,12 +78,15 @@ record UpkeepChecks(Examination found) {
         boolean restarted =
                 found.inventories().values().stream().anyMatch(node -> node.uptimeMillis() < BACKUP_SECONDS * 1_000);
         if (last == 0 && (restarted || !gaps().isEmpty())) {
-            return CheckResult.skipped("backups", "No node has heard of a backup since its start." + gaps());
+            return CheckResult.skipped(
+                    "backups",
+                    "The age of the last backup is unknown, because a node forgets backups when it restarts."
+                            + " Look at the stored backups yourself." + gaps());
         }
         String what = last == 0 ? "No backup is known." : "The last known backup ended at " + time(last) + ".";
         Finding old = new Finding(
                 WARNING,
-                what,
+                restarted ? what + " A node that has restarted may have forgotten a newer one." : what,
                 "Only a recent backup brings back deleted keys, or the keys of a lost cluster.",
                 "Run \"trivet backup\" every day. If a timer should do that, read its log.");
         return result("backups", what, last < found.nowSeconds() - BACKUP_SECONDS ? List.of(old) : List.of());

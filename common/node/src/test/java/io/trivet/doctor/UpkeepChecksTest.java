@@ -105,11 +105,19 @@ final class UpkeepChecksTest {
     @Test
     void theNewestBackupOfAllNodesCounts() {
         w1.uptimeMillis = 2 * DAY * 1_000;
-        assertReports("backups", "SKIPPED No node has heard of a backup since its start.");
+        assertReports(
+                "backups",
+                "SKIPPED The age of the last backup is unknown, because a node forgets backups when it restarts."
+                        + " Look at the stored backups yourself.");
         w2.uptimeMillis = w1.uptimeMillis;
         assertReports("backups", "WARNING No backup is known.");
         w1.gauge(InventorySource.BACKUP, NOW - 2 * DAY);
         assertReports("backups", "WARNING The last known backup ended at 1970-01-29T00:00:00Z.");
+        w2.uptimeMillis = 0;
+        assertReports(
+                "backups",
+                "WARNING The last known backup ended at 1970-01-29T00:00:00Z."
+                        + " A node that has restarted may have forgotten a newer one.");
         w2.gauge(InventorySource.BACKUP, NOW - DAY);
         assertReports("backups", "OK The last known backup ended at 1970-01-30T00:00:00Z.");
     }
