@@ -139,6 +139,7 @@ public final class ConsensusFixtures {
     public static class DelayedStorage implements ReplicaStorage {
         private final ReplicaStorage storage;
         private final List<Runnable> held = new ArrayList<>();
+        final List<Object> written = new ArrayList<>();
         private boolean holding;
         private boolean failing;
 
@@ -181,6 +182,7 @@ public final class ConsensusFixtures {
 
         @Override
         public Future<CommitResult> commit(Write write) {
+            written.add(write);
             return later(storage.commit(write));
         }
 
@@ -226,6 +228,7 @@ public final class ConsensusFixtures {
 
         @Override
         public Future<Void> saveMap(ClusterMap map) {
+            written.add(map);
             return later(storage.saveMap(map));
         }
     }

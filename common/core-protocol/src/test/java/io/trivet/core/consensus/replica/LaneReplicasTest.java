@@ -73,6 +73,16 @@ class LaneReplicasTest {
     }
 
     @Test
+    void savesAMapBeforeItsNewMapVoters() {
+        cluster.open(SELF);
+        ClusterMap known = cluster.replica().map().orElseThrow();
+        ClusterMap newer = known.withMapVoters(known.mapVoters().withNextEpoch());
+        cluster.storage.written.clear();
+        cluster.replica().applyMap(newer);
+        assertEquals(0, cluster.storage.written.indexOf(newer));
+    }
+
+    @Test
     void becomesLeaderOnTheFirstOperation() {
         cluster.open(SELF);
         Future<OperationResponse> written = put("k", 1);
