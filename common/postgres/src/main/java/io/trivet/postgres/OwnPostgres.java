@@ -19,7 +19,7 @@ import java.util.Set;
  * process ends. All methods block, and fail with {@link PostgresException}.
  */
 public final class OwnPostgres implements AutoCloseable {
-    /** This setting of the server is true if the lock on its database lasts as long as the process that holds the lock. */
+    /** This setting of the server is true if the lock on its database cannot expire. */
     public static final String LOCKED_SETTING = "trivet.locked";
 
     private static final String CLUSTER_ID_FILE = "cluster-id";
@@ -80,7 +80,8 @@ public final class OwnPostgres implements AutoCloseable {
     }
 
     /**
-     * An operator may delete the file {@code lock}, but no database works without its control file. Never open that file elsewhere in this process, because closing any descriptor of a file releases the lock (F11).
+     * An operator may delete the file {@code lock}, but no database works without its control file. Never open that
+     * file elsewhere in this process, because closing any descriptor of a file releases the lock (F11).
      */
     private void lockDatabase() {
         Path controlFile = files.data().resolve("global/pg_control");

@@ -10,9 +10,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks that a PostgreSQL server has a supported version, commits durably and has free disk space. */
+/** Checks that a PostgreSQL server has a supported version, commits durably, has space and may be used. */
 final class PostgresServerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresServerCheck.class);
+
     /** Marks the sessions of a process with {@code DATA_DIR}, which locks the database before it changes anything. */
     static final String LOCK_HOLDER_SETTING = "trivet.lock_holder";
 
@@ -29,7 +30,8 @@ final class PostgresServerCheck {
               pg_is_in_recovery() as standby,
                    current_setting('%s', true) is not distinct from 'true' as locked,
                    current_setting('%s', true) is not null as lock_holder,
-              set_config('synchronous_commit', current_setting('synchronous_commit'), false) as held""".formatted(OwnPostgres.LOCKED_SETTING, LOCK_HOLDER_SETTING);
+              set_config('synchronous_commit', current_setting('synchronous_commit'), false) as held
+            """.formatted(OwnPostgres.LOCKED_SETTING, LOCK_HOLDER_SETTING);
 
     /**
      * Writes 2 MB to a file that the rollback removes. A new table cannot conflict with the locks of a running dump. A
@@ -46,8 +48,8 @@ final class PostgresServerCheck {
     private PostgresServerCheck() {}
 
     /**
-     * Fails if another node has locked the server, or if the server can lose commits and that is not allowed. Also pins the session's {@code synchronous_commit},
-     * because the server's configuration may change later.
+     * Fails if another node has locked the server, or if the server can lose commits and that is not allowed. Also
+     * pins the session's {@code synchronous_commit}, because the server's configuration may change later.
      *
      * @return the unsafe settings that were tolerated
      */
