@@ -12,6 +12,5 @@ spec:
     sidecar:
       # Also set storageClassName, unless the default class has durable disks that honor fsync.
       storage: 50Gi
-      settings: {shared_buffers: 512MB, max_wal_size: 4GB}
       resources: {requests: {cpu: "1", memory: 2Gi}, limits: {memory: 2Gi}}
   backup: {to: "s3://backups/shop/", secret: s3, schedule: "0 3 * * *", keep: 14}

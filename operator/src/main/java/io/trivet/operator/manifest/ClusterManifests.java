@@ -8,9 +8,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.trivet.memory.PostgresSizes;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,6 +32,7 @@ public final class ClusterManifests {
     /** The annotation that tells a worker the zone of its machine. */
     public static final String ZONE = "trivet.io/zone";
 
+    private static final long MEMORY_FOR_POSTGRES_DEFAULTS = 512 << 20;
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
@@ -167,10 +171,7 @@ public final class ClusterManifests {
         cluster.text("/postgres/external/host")
                 .ifPresent(host -> values.put("postgresHost", host.replace("{ordinal}", "$(ORDINAL)")));
         ArrayNode options = values.putArray("postgresOptions");
-        spec.at("/postgres/sidecar/settings")
-                .properties()
-                .forEach(setting -> options.add(
-                        "--" + setting.getKey() + "=" + setting.getValue().asText()));
+        postgresSettings().forEach((name, value) -> options.add("--" + name + "=" + value));
 
         List<String> files = new ArrayList<>(List.of("node-pod", "worker-pod"));
         files.add(cluster.has("/postgres/sidecar") ? "sidecar-postgres" : "external-postgres");
@@ -194,6 +195,23 @@ public final class ClusterManifests {
             input.withObject("/sites").retain("tokenSecret", "caSecret");
         }
         return annotate(pod(values, files), input);
+    }
+
+    private Map<String, String> postgresSettings() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        long memory = bytesAt("/postgres/sidecar/resources/limits/memory");
+        if (memory > MEMORY_FOR_POSTGRES_DEFAULTS) {
+            settings.putAll(PostgresSizes.settings(memory, bytesAt("/postgres/sidecar/storage")));
+        }
+        spec.at("/postgres/sidecar/settings")
+                .properties()
+                .forEach(setting ->
+                        settings.put(setting.getKey(), setting.getValue().asText()));
+        return settings;
+    }
+
+    private long bytesAt(String path) {
+        return new Quantity(spec.at(path).asText("0")).getNumericalAmount().longValue();
     }
 
     private JsonNode jobPod(String role, String login, String... arguments) {

@@ -132,6 +132,18 @@ final class ClusterManifestsTest {
     }
 
     @Test
+    void theSidecarFollowsItsResourcesUnlessSettingsOverrideThem() {
+        PodTemplateSpec pod = workerPod("""
+                image: a
+                postgres:
+                  sidecar: {storage: 15Gi, resources: {limits: {memory: 4Gi}}, settings: {checkpoint_timeout: 1min}}
+                """);
+        assertEquals(
+                List.of("--checkpoint_timeout=1min", "--max_wal_size=1536MB", "--shared_buffers=1024MB"),
+                pod.getSpec().getInitContainers().get(0).getArgs().subList(1, 4));
+    }
+
+    @Test
     void scalingRestartsNoController() {
         assertEquals(controllerPod(SEPARATE), controllerPod(SEPARATE + "workers: {count: 9}"));
     }
@@ -203,6 +215,7 @@ final class ClusterManifestsTest {
                 "WRITE_QUORUM",
                 "STOP_TIMEOUT",
                 "DATA_DIR",
+                "MEMORY",
                 "CONSOLE_COMMAND",
                 "CONSOLE_FAULT_SERVER",
                 "CONSOLE_FAULT_SERVER_KEY"));
