@@ -41,6 +41,7 @@ final class WorkerMetrics {
                 "Disk space of this worker's keys and values, including indexes",
                 state,
                 own -> own.storeReport().bytes());
+        metrics.gauge("store.buffers.bytes", "Size of PostgreSQL's shared buffers", state, WorkerState::bufferBytes);
     }
 
     static void registerLane(Metrics metrics, int lane, LaneEvents.Counters counters, WorkerState state) {

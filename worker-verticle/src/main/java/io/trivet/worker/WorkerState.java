@@ -34,7 +34,7 @@ final class WorkerState {
     private final CommitCounter commitCounter;
     private final Map<UUID, DatabaseLineage> seenLineages;
     private final List<LaneStatus> laneStatuses;
-    private volatile WorkerDatabase.Size size = new WorkerDatabase.Size(0, 0);
+    private volatile WorkerDatabase.Size size = new WorkerDatabase.Size(0, 0, 0);
     private volatile boolean leaving;
 
     /** @param serverProblem explains a failed store better than a lane can, if the worker runs PostgreSQL itself */
@@ -111,6 +111,10 @@ final class WorkerState {
         return laneStatuses.stream()
                 .flatMap(status -> status.leaderships().keySet().stream())
                 .collect(Collectors.toSet());
+    }
+
+    long bufferBytes() {
+        return size.bufferBytes();
     }
 
     int leadershipCount() {

@@ -82,7 +82,7 @@ final class WorkerStateTest {
     void reportsTheWorstStatusAndTheSlowestCommit() {
         workerState.updateLane(0, healthy(0));
         workerState.updateLane(1, report(Status.SLOW, "it hangs", 1, Map.of()));
-        workerState.setSize(new WorkerDatabase.Size(7, 700));
+        workerState.setSize(new WorkerDatabase.Size(7, 700, 0));
         assertEquals(new StoreReport(Status.SLOW, "it hangs", 10, 7, 700), workerState.storeReport());
         workerState.updateLane(1, healthy(1));
         assertEquals(Optional.empty(), workerState.problem());

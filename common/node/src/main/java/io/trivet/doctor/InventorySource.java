@@ -26,6 +26,8 @@ public final class InventorySource {
     static final String DISK_FREE = "disk.free.bytes";
     static final String DISK_SIZE = "disk.size.bytes";
     static final String CRASHES = "postgres.recent.crashes";
+    static final String BUFFERS = "store.buffers.bytes";
+    static final String DATA_SIZE = "store.size.bytes";
     /** TOKEN is left out, because each container makes up its own. */
     private static final Set<String> SHARED_SETTINGS =
             Set.of("EVICT_AFTER", "REPLACE_AFTER", "REPLICAS", "LEADER_ZONES", "OIDC_ISSUER", "OIDC_AUDIENCE");
@@ -61,7 +63,8 @@ public final class InventorySource {
 
     /** @param withTokens false for another node, which has the same tokens; there may be thousands */
     NodeInventory take(long uptimeMillis, boolean withTokens) {
-        List<Reading> readings = Stream.of(CERTIFICATE, TOKEN, BACKUP, DISK_FREE, DISK_SIZE, CRASHES)
+        List<Reading> readings = Stream.of(
+                        CERTIFICATE, TOKEN, BACKUP, DISK_FREE, DISK_SIZE, CRASHES, BUFFERS, DATA_SIZE)
                 .filter(name -> withTokens || !name.equals(TOKEN))
                 .flatMap(name -> metrics.findGauges(name).stream()
                         .filter(gauge -> !Double.isNaN(gauge.value()))

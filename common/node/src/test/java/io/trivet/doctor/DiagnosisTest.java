@@ -18,6 +18,7 @@ import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.transport.message.NodeFacts.Settings;
+import io.trivet.transport.message.NodeInventory;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,8 @@ final class DiagnosisTest {
         boolean tested = true;
         Settings settings = new Settings(List.of(), true, true, 100);
         int connections = 8;
+        long bufferBytes = 128 << 20;
+        long dataBytes;
         long checksumFailures;
         OpenTransaction transaction = new OpenTransaction("a short transaction", 59, 99_999);
 
@@ -75,6 +79,15 @@ final class DiagnosisTest {
                     health,
                     9_000,
                     new NodeStatus.Stats(database, 0, 0, 0, mapVersion, 0, 0, 0));
+        }
+
+        NodeInventory inventory() {
+            return new NodeInventory(
+                    0,
+                    List.of(
+                            new NodeInventory.Reading(InventorySource.BUFFERS, "", bufferBytes),
+                            new NodeInventory.Reading(InventorySource.DATA_SIZE, "", dataBytes)),
+                    List.of());
         }
 
         NodeFacts facts(List<Node> answering) {
@@ -125,7 +138,7 @@ final class DiagnosisTest {
                 Optional.of("c1"),
                 facts,
                 Optional.of(new JsonObject(sites)),
-                Map.of(),
+                answering.stream().collect(Collectors.toMap(node -> node.name, Node::inventory)),
                 0));
     }
 
@@ -315,6 +328,14 @@ final class DiagnosisTest {
                 {"state": "active", "reason": "refused", "links": [
                  {"site": "us", "state": "down", "lag_ms": 4000, "error": "refused"}]}""";
         assertFinds("PROBLEM sites: The link from the site us is down");
+    }
+
+    @Test
+    void findsDefaultBuffersWithMuchData() {
+        w.get(0).dataBytes = 1 << 30;
+        w.get(1).dataBytes = 1 << 30;
+        w.get(1).bufferBytes = 200 << 20;
+        assertFinds("WARNING postgres-settings: The data has outgrown PostgreSQL's default buffers on w0.");
     }
 
     @Test

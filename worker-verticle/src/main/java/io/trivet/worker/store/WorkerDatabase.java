@@ -32,7 +32,8 @@ public final class WorkerDatabase {
             select case when reltuples < 10000
                 then (select count(*) from (select from entries where not deleted and partition >= 0 limit 20000) few)
                 else reltuples::bigint end as rows,
-              pg_total_relation_size(oid) + pg_total_relation_size('log') as bytes
+              pg_total_relation_size(oid) + pg_total_relation_size('log') as bytes,
+              pg_size_bytes(current_setting('shared_buffers')) as buffer_bytes
             from pg_class where oid = 'rows'::regclass""";
 
     private final StoreContext context;
@@ -107,7 +108,7 @@ public final class WorkerDatabase {
                 .orElseGet(() -> Future.failedFuture(StoreException.closed()))
                 .timeout(SIZE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .map(found -> found.iterator().next())
-                .map(row -> new Size(row.getLong("rows"), row.getLong("bytes")))
+                .map(row -> new Size(row.getLong("rows"), row.getLong("bytes"), row.getLong("buffer_bytes")))
                 .recover(StoreException::failedFuture);
     }
 
@@ -193,5 +194,5 @@ public final class WorkerDatabase {
      * @param rows may include tombstones and purge watermarks
      * @param bytes the size on disk, including indexes
      */
-    public record Size(long rows, long bytes) {}
+    public record Size(long rows, long bytes, long bufferBytes) {}
 }
