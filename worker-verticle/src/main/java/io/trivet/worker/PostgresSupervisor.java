@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import io.trivet.memory.PostgresSizes;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresBinaries;
 import io.trivet.postgres.PostgresException;
@@ -11,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +36,7 @@ final class PostgresSupervisor {
 
     private final Context context = Vertx.currentContext();
     private final Path dataDir;
+    private final Optional<Long> memory;
     private final Map<String, String> settings;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "trivet-postgres"));
@@ -45,6 +48,7 @@ final class PostgresSupervisor {
 
     PostgresSupervisor(Path dataDir, WorkerSettings worker, Metrics metrics) {
         this.dataDir = dataDir;
+        this.memory = worker.memory().total();
         this.settings = Map.of(
                 "max_connections",
                 Integer.toString(CONNECTIONS_PER_LANE * worker.lanes() + SPARE_CONNECTIONS),
@@ -98,7 +102,10 @@ final class PostgresSupervisor {
     }
 
     private void startServer() {
-        binaries = postgres.orElseThrow().start(settings);
+        Map<String, String> sized = new HashMap<>(settings);
+        long freeDisk = dataDir.toFile().getUsableSpace();
+        memory.ifPresent(bytes -> sized.putAll(PostgresSizes.settings(bytes, freeDisk)));
+        binaries = postgres.orElseThrow().start(sized);
         binariesModifiedAt = binaries.modifiedAt();
         problem = Optional.empty();
         LOG.info("Started PostgreSQL {} in {}, with the programs in {}", binaries.version(), dataDir, binaries.home());

@@ -29,14 +29,14 @@ record WorkerSettings(
         int lanes,
         LaneEnvironment.Tuning tuning,
         WatchFeed.Limits watchLimits,
-        Optional<Path> postgresDisk) {
+        Optional<Path> postgresDisk,
+        WorkerMemory memory) {
     private static final long RECONNECT_MILLIS = 250;
     private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
 
     /** The caches and the memory budget must fit into the heap together. */
     private static final int PARTITION_CACHE_HEAP_DIVISOR = 16;
 
-    private static final int WORKER_CACHE_HEAP_DIVISOR = 4;
     private static final int LOG_HEAP_DIVISOR = 10;
 
     /** The name needs no escaping in SQL, and fits into the 63 bytes of a session's {@code application_name}. */
@@ -85,18 +85,17 @@ record WorkerSettings(
             "PARTITION_CACHE_KEYS",
             SettingType.integer(100, 10_000_000),
             String.valueOf(ConsensusSettings.Cache.DEFAULT.keys()),
-            "The number of recently used keys that a leader caches for each partition.");
+            "Superseded by `MEMORY`. The number of keys that a leader keeps in the heap for each partition.");
     private static final Setting<Long> PARTITION_CACHE_SIZE = Setting.of(
             "PARTITION_CACHE_SIZE",
             SettingType.SIZE.where(size -> size >= 1 << 10, "a size of at least 1KiB"),
             "1MiB",
-            "The memory for cached values, for each partition. All partitions together get 1/16" + " of the heap.");
-    private static final Setting<Long> WORKER_CACHE_SIZE = Setting.of(
+            "Superseded by `MEMORY`. The heap for the values of each partition. All together get 1/16 of the heap.");
+    private static final Setting<Optional<Long>> WORKER_CACHE_SIZE = Setting.optional(
             "WORKER_CACHE_SIZE",
             SettingType.SIZE,
-            "64MiB",
-            "The memory for a second, compact cache of keys that the partition caches have"
-                    + " evicted. It is never more than a quarter of the heap.");
+            "Superseded by `MEMORY`. The size of the key cache, up to its share of `MEMORY`."
+                    + " Without a memory limit, it is at most a quarter of the heap.");
     private static final Setting<Duration> PURGE_AFTER = Setting.of(
             "PURGE_AFTER",
             SettingType.DURATION.where(time -> time.toMillis() >= 1_000, "a duration of at least 1s"),
@@ -132,15 +131,23 @@ record WorkerSettings(
             WATCH_HISTORY_SIZE,
             WATCH_VALUE_SIZE);
 
+    private static final SettingGroup.Rule MEMORY_SUFFICES = new SettingGroup.Rule(
+            List.of(ServerSettings.MEMORY, PostgresSettings.DATA_DIR),
+            settings -> settings.get(ServerSettings.MEMORY).isEmpty()
+                    || memory(settings).fits(),
+            "MEMORY is too small for Java's heap and the rest of this worker. Raise it, or lower the heap with -Xmx.");
+
     static final SettingGroup GROUP = new SettingGroup(
             "Worker",
             Stream.concat(PostgresSettings.ALL.stream(), STORAGE.stream()).toList(),
-            PostgresSettings.RULES);
+            Stream.concat(PostgresSettings.RULES.stream(), Stream.of(MEMORY_SUFFICES))
+                    .toList());
 
     static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP);
 
     static WorkerSettings read(Configuration configuration) {
-        long logBytes = Runtime.getRuntime().maxMemory() / LOG_HEAP_DIVISOR / configuration.get(STORAGE_THREADS);
+        WorkerMemory memory = memory(configuration);
+        long logBytes = memory.heap() / LOG_HEAP_DIVISOR / configuration.get(STORAGE_THREADS);
         StoreSettings store = StoreSettings.DEFAULT.withLog(StoreSettings.Log.within(logBytes));
         PostgresSettings postgres = new PostgresSettings(configuration);
         return new WorkerSettings(
@@ -155,16 +162,22 @@ record WorkerSettings(
                         configuration.get(STALL_LIMIT).toMillis(),
                         RECONNECT_MILLIS,
                         RESPONSE_TIMEOUT_MILLIS,
-                        consensus(configuration)),
+                        consensus(configuration, memory)),
                 new WatchFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
-                configuration.get(POSTGRES_DISK).or(postgres::dataDir));
+                configuration.get(POSTGRES_DISK).or(postgres::dataDir),
+                memory);
     }
 
-    private static ConsensusSettings consensus(Configuration configuration) {
-        long heap = Runtime.getRuntime().maxMemory();
+    private static WorkerMemory memory(Configuration configuration) {
+        return WorkerMemory.ofThisProcess(
+                configuration.get(ServerSettings.MEMORY),
+                configuration.get(PostgresSettings.DATA_DIR).isPresent());
+    }
+
+    private static ConsensusSettings consensus(Configuration configuration, WorkerMemory memory) {
         ConsensusSettings.Times times = ConsensusSettings.Times.DEFAULT;
         ConsensusSettings.Retention retention = ConsensusSettings.Retention.DEFAULT;
         return new ConsensusSettings(
@@ -183,8 +196,7 @@ record WorkerSettings(
                 ConsensusSettings.Limits.withCache(new ConsensusSettings.Cache(
                         configuration.get(PARTITION_CACHE_KEYS),
                         configuration.get(PARTITION_CACHE_SIZE),
-                        heap / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
-                        Math.min(configuration.get(WORKER_CACHE_SIZE), heap / WORKER_CACHE_HEAP_DIVISOR)
-                                / configuration.get(STORAGE_THREADS))));
+                        memory.heap() / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
+                        memory.cacheBytes(configuration.get(WORKER_CACHE_SIZE)) / configuration.get(STORAGE_THREADS))));
     }
 }

@@ -43,7 +43,6 @@ final class WorkerSettingsTest {
         assertEquals(1, settings.lanes());
         assertEquals(300, settings.tuning().stallMillis());
         assertEquals(500, settings.tuning().consensus().limits().cache().keys());
-        assertEquals(64 << 20, settings.tuning().consensus().limits().cache().packedBytes());
         assertEquals(600_000, settings.tuning().consensus().times().retention().purgeGraceMillis());
         assertEquals(
                 new StoreSettings.Database("public", false, false),
@@ -56,6 +55,19 @@ final class WorkerSettingsTest {
 
         assertEquals(Optional.of(Path.of("/data")), read(own).postgresDisk());
         assertThrows(InvalidSettingsException.class, () -> read(own.put("POSTGRES_PORT", 5432)));
+    }
+
+    @Test
+    void theLanesShareTheKeyCache() {
+        WorkerSettings settings = read(json().put("WORKER_CACHE_SIZE", "8MiB").put("STORAGE_THREADS", 2));
+        assertEquals(4 << 20, settings.tuning().consensus().limits().cache().packedBytes());
+    }
+
+    @Test
+    void rejectsTooLittleMemory() {
+        assertTrue(refused(json().put("MEMORY", "511MiB")).contains("at least 512MiB"));
+        assertTrue(
+                refused(json().put("MEMORY", "512MiB").put("DATA_DIR", "/data")).contains("MEMORY is too small"));
     }
 
     @Test

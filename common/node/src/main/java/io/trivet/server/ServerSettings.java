@@ -33,6 +33,12 @@ public record ServerSettings(
 
         WatchSettings watch,
         FailureDetectionSettings detection) {
+    public static final Setting<Optional<Long>> MEMORY = Setting.optional(
+            "MEMORY",
+            SettingType.SIZE.where(size -> size >= 512 << 20, "a size of at least 512MiB"),
+            "The memory for this node and its own PostgreSQL. The heap, the caches and PostgreSQL's buffers"
+                    + " [follow from it](../how-to/size.md#memory). The default is the limit of the container or service.");
+
     private static final Setting<String> NAME = Setting.required(
             "NAME", SettingType.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");
     private static final Setting<String> ZONE = Setting.of(
@@ -59,7 +65,7 @@ public record ServerSettings(
             "The lowest level that the node logs. `debug` adds many lines, so use it only to find a fault.");
 
     private static final SettingGroup GROUP =
-            new SettingGroup("Every node", List.of(NAME, ZONE, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL), List.of());
+            new SettingGroup("Every node", List.of(NAME, ZONE, MEMORY, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL), List.of());
 
     public record Node(String name, String zone, Duration stopTimeout) {}
 

@@ -148,9 +148,12 @@ record DataDirectory(Path home) {
         StringBuilder text = new StringBuilder("# Do not edit: Trivet overwrites this file at every start.\n");
         settings.forEach((name, value) -> text.append(
                 "%s = '%s'%n".formatted(name, value.replace("\\", "\\\\").replace("'", "''"))));
-        // A full disk must not prevent a start, which may free old WAL files.
+        // A full disk must not prevent a start, which may free old WAL files. Overwriting needs no new block.
         if (!Files.exists(settingsFile()) || !Files.readString(settingsFile()).contentEquals(text)) {
-            Files.writeString(settingsFile(), text);
+            try (RandomAccessFile file = new RandomAccessFile(settingsFile().toFile(), "rw")) {
+                file.write(text.toString().getBytes(StandardCharsets.UTF_8));
+                file.setLength(file.getFilePointer());
+            }
         }
         user.takeOwnership(settingsFile());
     }

@@ -91,7 +91,8 @@ class OneProgramIT {
 
         assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
         assertEquals(200, send("GET", "/", "").statusCode());
-        assertTrue(Files.isDirectory(temporary));
+        assertTrue(Files.readString(temporary.resolve("postgres/data/embedded.conf"))
+                .contains("shared_buffers = '256MB'"));
         node.destroy();
         assertExits(143, "", node);
         assertFalse(Files.exists(temporary));
@@ -113,6 +114,7 @@ class OneProgramIT {
         builder.environment()
                 .putAll(Map.of(
                         "TRIVET_HTTP_PORT", Integer.toString(ports.httpPort(port)), "TRIVET_DATA_DIR", directory));
+        builder.environment().put("TRIVET_MEMORY", "1GiB");
         Process process = builder.start();
         processes.add(process);
         return process;
