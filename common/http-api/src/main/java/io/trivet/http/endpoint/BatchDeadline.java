@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.routing.GatewaySettings;
 import io.trivet.http.server.DeadlineMargin;
 import java.util.function.LongSupplier;
 
@@ -8,7 +9,7 @@ final class BatchDeadline {
     /** Many operations at once take longer, so they need this many times the slowest recent operation. */
     private static final int SAFETY_FACTOR = 5;
 
-    private static final long MIN_EXPECTED_MILLIS = 100;
+    private static final long MIN_EXPECTED_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis();
     private static final int RECENT_OPERATIONS = 64;
 
     private final long timeoutMillis;

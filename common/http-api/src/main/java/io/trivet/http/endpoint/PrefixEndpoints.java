@@ -30,7 +30,7 @@ import java.util.function.Function;
  */
 public final class PrefixEndpoints {
     private static final int PAGE_KEYS = 1_000;
-    private static final int KEYS_AT_A_TIME = 256;
+    private static final int KEYS_AT_A_TIME = 32;
 
     /** The {@link Caller} remembers each key that it has checked. */
     private static final int MAX_DELETED_KEYS = 10_000;
@@ -149,7 +149,7 @@ public final class PrefixEndpoints {
                         });
             }
             List<Future<Boolean>> started = new ArrayList<>();
-            while (!listed.isEmpty() && started.size() < request.caller().turn().parallelism()) {
+            while (!listed.isEmpty() && started.size() < KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
                 started.add(action.apply(listed.remove()).onSuccess(counts -> {
                     if (counts) {

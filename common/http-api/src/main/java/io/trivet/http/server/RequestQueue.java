@@ -140,7 +140,7 @@ public final class RequestQueue {
 
         /** Returns how many of its operations this work may run at a time: its share of the queue's limit. */
         public int parallelism() {
-            long share = (long) limit.current() * operations / Math.max(operations, countedOperations);
+            long share = counted.contains(this) ? (long) limit.current() * operations / countedOperations : 0;
             return (int) Math.max(MIN_PARALLELISM, Math.min(operations, share));
         }
 
@@ -165,7 +165,12 @@ public final class RequestQueue {
             limit.record(leader, millis, servedOperations, countedOperations);
         }
 
-        /** Makes room before the work has ended, because it waits for something else from now on. */
+        /** A large batch would otherwise start all its writes on a stalled cluster, each with an unknown outcome. */
+public void recordUnavailable() {
+if (operations > MIN_PARALLELISM) { limit.takeBackGrowth(1); }
+}
+
+/** Makes room before the work has ended, because it waits for something else from now on. */
         public void leave() {
             if (isRunning) {
                 isRunning = false;

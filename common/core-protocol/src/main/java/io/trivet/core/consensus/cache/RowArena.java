@@ -32,6 +32,9 @@ public final class RowArena {
     private static final int BYTES_PER_BUCKET = 256;
     private static final int MAX_BUCKETS = 1 << 26;
 
+/** Otherwise a client could slow the lane down with keys that share a bucket. */
+private static final int MAX_BUCKET_ENTRIES = 32;
+
     /** An address holds the number of a segment, from 1, and an offset. */
     private static final long NO_ADDRESS = 0;
 
@@ -47,7 +50,7 @@ public final class RowArena {
     private final IntFunction<ByteBuffer> allocator;
     private final LongBuffer buckets;
     private final int segmentBytes;
-    private final int maxSegments;
+    
     private final List<Segment> segments = new ArrayList<>();
     private final Deque<Segment> oldestFirst = new ArrayDeque<>();
 
@@ -55,6 +58,7 @@ public final class RowArena {
     private final Map<Long, int[]> owners = new HashMap<>();
 
     private long lastOwner = NO_OWNER;
+private int maxSegments;
 
     private static final class Segment {
         final int index;
@@ -79,6 +83,7 @@ public final class RowArena {
         this.segmentBytes =
                 (int) Math.max(entryBytes / MAX_SEGMENTS, Math.min(SEGMENT_BYTES, entryBytes / MIN_SEGMENTS));
         this.maxSegments = (int) (entryBytes / segmentBytes);
+oldestFirst.add(addSegment());
     }
 
     /** An owner finds only its own entries. */
@@ -97,15 +102,16 @@ public final class RowArena {
     void put(long owner, Bytes key, byte[] row) {
         remove(owner, key);
         int length = HEADER_BYTES + key.length() + row.length;
-        if (length > segmentBytes) {
+        int bucket = bucket(owner, key);
+if (length > segmentBytes || isFull(bucket)) {
             return;
         }
-        if (oldestFirst.isEmpty() || oldestFirst.getLast().memory.remaining() < length) {
+        if ( oldestFirst.getLast().memory.remaining() < length) {
             oldestFirst.addLast(makeRoom(length));
         }
         Segment segment = oldestFirst.getLast();
         int at = segment.memory.position();
-        segment.memory.putLong(NO_ADDRESS).putLong(owner).putInt(bucket(owner, key));
+        segment.memory.putLong(NO_ADDRESS).putLong(owner).putInt(bucket);
         segment.memory.putInt(key.length()).putInt(length).put(key.array()).put(row);
         owners.computeIfAbsent(owner, first -> new int[maxSegments]);
         link(segment, at);
@@ -129,7 +135,12 @@ public final class RowArena {
         return Optional.of(row);
     }
 
-    private long find(long owner, Bytes key) {
+    private boolean isFull(int bucket) {
+int entries = 0;
+for (long address = buckets.get(bucket); address != NO_ADDRESS; address = next(address)) { entries++; }
+return entries >= MAX_BUCKET_ENTRIES; }
+
+private long find(long owner, Bytes key) {
         for (long address = buckets.get(bucket(owner, key)); address != NO_ADDRESS; address = next(address)) {
             ByteBuffer memory = segment(address).memory;
             int at = (int) address;
@@ -150,17 +161,21 @@ public final class RowArena {
                 .filter(segment -> segmentBytes - segment.liveBytes >= wantedBytes)
                 .min(Comparator.comparingInt(segment -> segment.liveBytes));
         if (emptiest.isEmpty() && mayGrow) {
-            Segment added = new Segment(segments.size(), allocator.apply(segmentBytes));
-            segments.add(added);
-            return added;
-        }
-        Segment reused = emptiest.orElseGet(oldestFirst::getFirst);
+            try { return addSegment(); } catch (OutOfMemoryError usedByOthers) {
+// Other verticles of this JVM share Java's limit for direct buffers.
+maxSegments = segments.size(); } }
+Segment reused = emptiest.orElseGet(oldestFirst::getFirst);
         oldestFirst.remove(reused);
         compact(reused, emptiest.isPresent());
         return reused;
     }
 
-    private void compact(Segment segment, boolean keepLiveEntries) {
+    private Segment addSegment() {
+Segment added = new Segment(segments.size(), allocator.apply(segmentBytes));
+segments.add(added);
+return added; }
+
+private void compact(Segment segment, boolean keepLiveEntries) {
         ByteBuffer memory = segment.memory;
         int end = 0;
         int at = 0;
