@@ -79,12 +79,12 @@ class OneProgramIT {
         postgres().start(0);
         Process next = start(0, dataDir.toString());
         awaitValue();
-        String report = send("GET", "/v1/report", "").body();
+        String cluster = send("GET", "/v1/cluster", "").body();
         next.destroy();
         assertExits(143, "", next);
         assertFalse(postgres().isRunning());
         try (OwnPostgres stopped = OwnPostgres.lock(dataDir)) {
-            assertTrue(report.contains(stopped.clusterId().orElseThrow()), report);
+            assertTrue(cluster.contains(stopped.clusterId().orElseThrow()), cluster);
         }
 
         Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
