@@ -2,10 +2,12 @@ package io.trivet.worker;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
+import io.trivet.settings.InvalidSettingsException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,11 +29,11 @@ record WorkerMemory(Optional<Long> total, long heap, long direct, boolean ownPos
         Optional<Long> total = setting.map(bytes -> Math.min(bytes, available))
                 .or(() -> Optional.of(available).filter(WorkerMemory::isLessThanMachine));
         long heap = Runtime.getRuntime().maxMemory();
-        return new WorkerMemory(total, heap, directLimit().orElse(heap), ownPostgres);
-    }
-
-    boolean fits() {
-        return total.map(bytes -> unassigned(bytes) >= MIN_CACHE_BYTES).orElse(true);
+        WorkerMemory memory = new WorkerMemory(total, heap, directLimit().orElse(heap), ownPostgres);
+        if (setting.isPresent() && memory.unassigned(setting.get()) < MIN_CACHE_BYTES) {
+            throw new InvalidSettingsException(List.of("MEMORY is too small. Raise it, or lower the heap with -Xmx."));
+        }
+        return memory;
     }
 
     /** The size of the key cache. Its upper limit leaves memory in which the system caches PostgreSQL's files. */
@@ -53,9 +55,8 @@ record WorkerMemory(Optional<Long> total, long heap, long direct, boolean ownPos
     /** Java does not tell whether it has found a limit. Only Linux has such limits, and this file. */
     private static boolean isLessThanMachine(long bytes) {
         try {
-            String totalKibibytes =
-                    Files.readAllLines(Path.of("/proc/meminfo")).get(0).replaceAll("\\D", "");
-            return bytes >> 10 < Long.parseLong(totalKibibytes);
+            String totalLine = Files.readAllLines(Path.of("/proc/meminfo")).get(0);
+            return bytes < 1024 * Long.parseLong(totalLine.replaceAll("\\D", ""));
         } catch (IOException notLinux) {
             return false;
         }

@@ -131,25 +131,19 @@ record WorkerSettings(
             WATCH_HISTORY_SIZE,
             WATCH_VALUE_SIZE);
 
-    private static final SettingGroup.Rule MEMORY_SUFFICES = new SettingGroup.Rule(
-            List.of(ServerSettings.MEMORY, PostgresSettings.DATA_DIR),
-            settings -> settings.get(ServerSettings.MEMORY).isEmpty()
-                    || memory(settings).fits(),
-            "MEMORY is too small for Java's heap and the rest of this worker. Raise it, or lower the heap with -Xmx.");
-
     static final SettingGroup GROUP = new SettingGroup(
             "Worker",
             Stream.concat(PostgresSettings.ALL.stream(), STORAGE.stream()).toList(),
-            Stream.concat(PostgresSettings.RULES.stream(), Stream.of(MEMORY_SUFFICES))
-                    .toList());
+            PostgresSettings.RULES);
 
     static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP);
 
     static WorkerSettings read(Configuration configuration) {
-        WorkerMemory memory = memory(configuration);
+        PostgresSettings postgres = new PostgresSettings(configuration);
+        WorkerMemory memory = WorkerMemory.ofThisProcess(
+                configuration.get(ServerSettings.MEMORY), postgres.dataDir().isPresent());
         long logBytes = memory.heap() / LOG_HEAP_DIVISOR / configuration.get(STORAGE_THREADS);
         StoreSettings store = StoreSettings.DEFAULT.withLog(StoreSettings.Log.within(logBytes));
-        PostgresSettings postgres = new PostgresSettings(configuration);
         return new WorkerSettings(
                 ServerSettings.read(configuration),
                 postgres,
@@ -169,12 +163,6 @@ record WorkerSettings(
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
                 configuration.get(POSTGRES_DISK).or(postgres::dataDir),
                 memory);
-    }
-
-    private static WorkerMemory memory(Configuration configuration) {
-        return WorkerMemory.ofThisProcess(
-                configuration.get(ServerSettings.MEMORY),
-                configuration.get(PostgresSettings.DATA_DIR).isPresent());
     }
 
     private static ConsensusSettings consensus(Configuration configuration, WorkerMemory memory) {

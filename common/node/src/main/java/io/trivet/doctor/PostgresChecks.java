@@ -25,7 +25,6 @@ record PostgresChecks(Examination found) {
 
     private static final double MANY_CONNECTIONS = 0.9;
     private static final long DEFAULT_BUFFER_BYTES = 128 << 20;
-    private static final long MUCH_DATA_BYTES = 4 * DEFAULT_BUFFER_BYTES;
 
     CheckResult versions() {
         List<String> versions = found.postgres().values().stream()
@@ -72,24 +71,24 @@ record PostgresChecks(Examination found) {
                         "PostgreSQL has few free connections left on " + workers + ".",
                         "A worker needs further connections when it restarts or reconnects.",
                         "Raise max_connections, or disconnect other programs.")));
-        smallBuffers().ifPresent(findings::add);
+        checkBuffers(findings);
         return result("postgres-settings", "Commits are durable, and autovacuum is on.", findings);
     }
 
     /** SQL cannot tell a server's memory, so any size other than the default counts as a choice. */
-    private Optional<Finding> smallBuffers() {
+    private void checkBuffers(List<Finding> findings) {
         List<String> workers = found.postgres().keySet().stream()
                 .filter(worker -> found.reading(worker, InventorySource.BUFFERS) == DEFAULT_BUFFER_BYTES)
-                .filter(worker -> found.reading(worker, InventorySource.DATA_SIZE) > MUCH_DATA_BYTES)
+                .filter(worker -> found.reading(worker, InventorySource.DATA_SIZE) > 4 * DEFAULT_BUFFER_BYTES)
                 .toList();
-        return workers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Finding(
-                        WARNING,
-                        "The data has outgrown PostgreSQL's default buffers on " + list(workers) + ".",
-                        "Reads and writes need the disk more often.",
-                        "With DATA_DIR, set MEMORY. Otherwise set shared_buffers to a quarter of the server's memory,"
-                                + " checkpoint_timeout to 15min, and max_wal_size to 3GB if the disk has room."));
+        if (!workers.isEmpty()) {
+            findings.add(new Finding(
+                    WARNING,
+                    "The data has outgrown PostgreSQL's default buffers on " + list(workers) + ".",
+                    "Reads and writes need the disk more often.",
+                    "Give each server at least 1 GB. With DATA_DIR, set MEMORY. Otherwise set shared_buffers to a"
+                            + " quarter of the memory, checkpoint_timeout to 15min, and max_wal_size to 3GB."));
+        }
     }
 
     CheckResult checksums() {

@@ -37,7 +37,8 @@ public record ServerSettings(
             "MEMORY",
             SettingType.SIZE.where(size -> size >= 512 << 20, "a size of at least 512MiB"),
             "The memory for this node and its own PostgreSQL. The heap, the caches and PostgreSQL's buffers"
-                    + " [follow from it](../how-to/size.md#memory). The default is the limit of the container or service.");
+                    + " [follow from it](../how-to/size.md#memory)."
+                    + " The default is the limit of the container or service.");
 
     private static final Setting<String> NAME = Setting.required(
             "NAME", SettingType.NAME, "The name of this node, such as `w1`. It must be unique in the cluster.");

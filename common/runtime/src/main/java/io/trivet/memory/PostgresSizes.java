@@ -1,7 +1,6 @@
 package io.trivet.memory;
 
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Derives the settings of a PostgreSQL server from its memory and its disk. */
 public final class PostgresSizes {
@@ -15,13 +14,9 @@ public final class PostgresSizes {
     /** Checkpoints are rare, because PostgreSQL logs each page as a whole when it first changes after a checkpoint. */
     public static Map<String, String> settings(long memoryBytes, long diskBytes) {
         long walBytes = Math.min(MAX_WAL_BYTES, Math.min(2 * memoryBytes, diskBytes / 10));
-        return new TreeMap<>(Map.of(
-                "shared_buffers", megabytes(memoryBytes / 4),
-                "max_wal_size", megabytes(Math.max(MIN_WAL_BYTES, walBytes)),
-                "checkpoint_timeout", "15min"));
-    }
-
-    private static String megabytes(long bytes) {
-        return (bytes >> 20) + "MB";
+        return Map.of(
+                "shared_buffers", (memoryBytes >> 20) / 4 + "MB",
+                "max_wal_size", (Math.max(MIN_WAL_BYTES, walBytes) >> 20) + "MB",
+                "checkpoint_timeout", "15min");
     }
 }

@@ -13,10 +13,10 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.trivet.memory.PostgresSizes;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -198,15 +198,14 @@ public final class ClusterManifests {
     }
 
     private Map<String, String> postgresSettings() {
-        Map<String, String> settings = new LinkedHashMap<>();
+        Map<String, String> settings = new TreeMap<>();
         long memory = bytesAt("/postgres/sidecar/resources/limits/memory");
         if (memory > MEMORY_FOR_POSTGRES_DEFAULTS) {
             settings.putAll(PostgresSizes.settings(memory, bytesAt("/postgres/sidecar/storage")));
         }
         spec.at("/postgres/sidecar/settings")
                 .properties()
-                .forEach(setting ->
-                        settings.put(setting.getKey(), setting.getValue().asText()));
+                .forEach(own -> settings.put(own.getKey(), own.getValue().asText()));
         return settings;
     }
 

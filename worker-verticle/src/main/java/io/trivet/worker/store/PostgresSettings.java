@@ -19,7 +19,7 @@ public final class PostgresSettings {
     /** The path of a Unix socket has at most 103 bytes. */
     private static final int MAX_DATA_DIR_BYTES = 80;
 
-    public static final Setting<Optional<Path>> DATA_DIR = Setting.optional(
+    private static final Setting<Optional<Path>> DATA_DIR = Setting.optional(
             "DATA_DIR",
             SettingType.PATH.where(
                     path -> path.toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8).length
