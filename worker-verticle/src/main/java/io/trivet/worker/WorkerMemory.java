@@ -20,6 +20,9 @@ record WorkerMemory(Optional<Long> total, long heap, long direct, boolean ownPos
     /** Classes, compiled code, the compiler and the stacks of threads. */
     private static final long JVM_BYTES = 176 << 20;
 
+    /** A container's limit also counts sockets and page tables. */
+    private static final int SYSTEM_DIVISOR = 16;
+
     private static final long MIN_CACHE_BYTES = 16 << 20;
     private static final long DEFAULT_CACHE_BYTES = 64 << 20;
 
@@ -38,7 +41,8 @@ record WorkerMemory(Optional<Long> total, long heap, long direct, boolean ownPos
 
     /** The size of the key cache. Its upper limit leaves memory in which the system caches PostgreSQL's files. */
     long cacheBytes(Optional<Long> requested) {
-        long room = total.map(bytes -> Math.min(unassigned(bytes), bytes / (ownPostgres ? 4 : 2)))
+        long room = total.map(
+                        bytes -> Math.min(unassigned(bytes) - bytes / SYSTEM_DIVISOR, bytes / (ownPostgres ? 4 : 2)))
                 .orElse(heap / 4);
         long wanted = requested.or(() -> total).orElse(DEFAULT_CACHE_BYTES);
         long allowedByJava = Math.max(direct / 4, direct - heap);

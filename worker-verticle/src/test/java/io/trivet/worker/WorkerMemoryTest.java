@@ -10,12 +10,12 @@ final class WorkerMemoryTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             # All sizes are MiB.        | total | heap | direct | own   | requested | cache
-            own PostgreSQL              | 2048  | 512  | 99999  | true  |           | 421
+            own PostgreSQL              | 2048  | 512  | 99999  | true  |           | 293
             a large node                | 16384 | 1024 | 99999  | true  |           | 4096
-            external PostgreSQL         | 2048  | 820  | 99999  | false |           | 642
+            external PostgreSQL         | 2048  | 820  | 99999  | false |           | 514
             a heap that takes all       | 1024  | 900  | 99999  | false |           | 16
             a smaller request           | 2048  | 512  | 99999  | true  | 0         | 0
-            a request beyond the memory | 2048  | 512  | 99999  | true  | 1000      | 421
+            a request beyond the memory | 2048  | 512  | 99999  | true  | 1000      | 293
             no limit                    |       | 4096 | 99999  | false |           | 64
             a request without a limit   |       | 4096 | 99999  | false | 2000      | 1024
             vertx run                   | 4096  | 512  | 512    | false |           | 128

@@ -31,6 +31,10 @@ final class DevelopmentMode {
         if (!isAnySet("DATA_DIR", "POSTGRES_HOST", "POSTGRES_PORT")) {
             settings.put("DATA_DIR", temporary).put("POSTGRES_ALLOW_DATA_LOSS", true);
         }
+        // The limit of a build container is not meant for this node alone.
+        if (!isAnySet("MEMORY", "WORKER_CACHE_SIZE")) {
+            settings.put("WORKER_CACHE_SIZE", "32MiB");
+        }
     }
 
     JsonObject settings() {

@@ -218,8 +218,10 @@ public final class BatchEndpoint implements Endpoint {
             ParsedOperation item = items.get(index);
             if (cause instanceof ProblemException problem) {
                 results.set(index, BatchResults.encode(item.key(), BatchResults.ofProblem(problem)));
-                if (problem.type().status() >= 500) { caller.turn().recordUnavailable(); }
-if (problem.type().isOutcomeUnknown()) {
+                if (problem.type().status() >= 500) {
+                    caller.turn().recordUnavailable();
+                }
+                if (problem.type().isOutcomeUnknown()) {
                     keysInDoubt.add(item.key());
                 }
             } else {

@@ -64,8 +64,14 @@ final class AdaptiveRequestLimit {
             // The limit also falls only step by step, because the load ends with each batch.
             double step = GROWTH * operations;
             limit = Math.min(max, Math.max(limit - step, Math.min(limit + step, justifiedByLoad)));
-        } else { takeBackGrowth(operations); } }
+        } else {
+            takeBackGrowth(operations);
+        }
+    }
 
-void takeBackGrowth(int operations) {
-if (limit > IDLE_LIMIT) { limit = Math.max(IDLE_LIMIT, limit - GROWTH * operations); } }
+    void takeBackGrowth(int operations) {
+        if (limit > IDLE_LIMIT) {
+            limit = Math.max(IDLE_LIMIT, limit - GROWTH * operations);
+        }
+    }
 }

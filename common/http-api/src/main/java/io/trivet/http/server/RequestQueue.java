@@ -166,11 +166,13 @@ public final class RequestQueue {
         }
 
         /** A large batch would otherwise start all its writes on a stalled cluster, each with an unknown outcome. */
-public void recordUnavailable() {
-if (operations > MIN_PARALLELISM) { limit.takeBackGrowth(1); }
-}
+        public void recordUnavailable() {
+            if (operations > MIN_PARALLELISM) {
+                limit.takeBackGrowth(1);
+            }
+        }
 
-/** Makes room before the work has ended, because it waits for something else from now on. */
+        /** Makes room before the work has ended, because it waits for something else from now on. */
         public void leave() {
             if (isRunning) {
                 isRunning = false;

@@ -98,8 +98,8 @@ class RequestQueueTest {
         assertEquals(200, first.turn().parallelism());
         submit("bob", batch);
         assertEquals(queue.limit() / 2, first.turn().parallelism());
-IntStream.range(0, 1_000).forEach(i -> first.turn().recordUnavailable());
-assertEquals(LIMIT, queue.limit());
+        IntStream.range(0, 1_000).forEach(i -> first.turn().recordUnavailable());
+        assertEquals(LIMIT, queue.limit());
     }
 
     @Test

@@ -32,8 +32,8 @@ public final class RowArena {
     private static final int BYTES_PER_BUCKET = 256;
     private static final int MAX_BUCKETS = 1 << 26;
 
-/** Otherwise a client could slow the lane down with keys that share a bucket. */
-private static final int MAX_BUCKET_ENTRIES = 32;
+    /** Otherwise a client could slow the lane down with keys that share a bucket. */
+    private static final int MAX_BUCKET_ENTRIES = 32;
 
     /** An address holds the number of a segment, from 1, and an offset. */
     private static final long NO_ADDRESS = 0;
@@ -50,7 +50,7 @@ private static final int MAX_BUCKET_ENTRIES = 32;
     private final IntFunction<ByteBuffer> allocator;
     private final LongBuffer buckets;
     private final int segmentBytes;
-    
+
     private final List<Segment> segments = new ArrayList<>();
     private final Deque<Segment> oldestFirst = new ArrayDeque<>();
 
@@ -58,7 +58,7 @@ private static final int MAX_BUCKET_ENTRIES = 32;
     private final Map<Long, int[]> owners = new HashMap<>();
 
     private long lastOwner = NO_OWNER;
-private int maxSegments;
+    private int maxSegments;
 
     private static final class Segment {
         final int index;
@@ -83,7 +83,7 @@ private int maxSegments;
         this.segmentBytes =
                 (int) Math.max(entryBytes / MAX_SEGMENTS, Math.min(SEGMENT_BYTES, entryBytes / MIN_SEGMENTS));
         this.maxSegments = (int) (entryBytes / segmentBytes);
-oldestFirst.add(addSegment());
+        oldestFirst.add(addSegment());
     }
 
     /** An owner finds only its own entries. */
@@ -103,10 +103,10 @@ oldestFirst.add(addSegment());
         remove(owner, key);
         int length = HEADER_BYTES + key.length() + row.length;
         int bucket = bucket(owner, key);
-if (length > segmentBytes || isFull(bucket)) {
+        if (length > segmentBytes || isFull(bucket)) {
             return;
         }
-        if ( oldestFirst.getLast().memory.remaining() < length) {
+        if (oldestFirst.getLast().memory.remaining() < length) {
             oldestFirst.addLast(makeRoom(length));
         }
         Segment segment = oldestFirst.getLast();
@@ -136,11 +136,14 @@ if (length > segmentBytes || isFull(bucket)) {
     }
 
     private boolean isFull(int bucket) {
-int entries = 0;
-for (long address = buckets.get(bucket); address != NO_ADDRESS; address = next(address)) { entries++; }
-return entries >= MAX_BUCKET_ENTRIES; }
+        int entries = 0;
+        for (long address = buckets.get(bucket); address != NO_ADDRESS; address = next(address)) {
+            entries++;
+        }
+        return entries >= MAX_BUCKET_ENTRIES;
+    }
 
-private long find(long owner, Bytes key) {
+    private long find(long owner, Bytes key) {
         for (long address = buckets.get(bucket(owner, key)); address != NO_ADDRESS; address = next(address)) {
             ByteBuffer memory = segment(address).memory;
             int at = (int) address;
@@ -161,21 +164,26 @@ private long find(long owner, Bytes key) {
                 .filter(segment -> segmentBytes - segment.liveBytes >= wantedBytes)
                 .min(Comparator.comparingInt(segment -> segment.liveBytes));
         if (emptiest.isEmpty() && mayGrow) {
-            try { return addSegment(); } catch (OutOfMemoryError usedByOthers) {
-// Other verticles of this JVM share Java's limit for direct buffers.
-maxSegments = segments.size(); } }
-Segment reused = emptiest.orElseGet(oldestFirst::getFirst);
+            try {
+                return addSegment();
+            } catch (OutOfMemoryError usedByOthers) {
+                // Other verticles of this JVM share Java's limit for direct buffers.
+                maxSegments = segments.size();
+            }
+        }
+        Segment reused = emptiest.orElseGet(oldestFirst::getFirst);
         oldestFirst.remove(reused);
         compact(reused, emptiest.isPresent());
         return reused;
     }
 
     private Segment addSegment() {
-Segment added = new Segment(segments.size(), allocator.apply(segmentBytes));
-segments.add(added);
-return added; }
+        Segment added = new Segment(segments.size(), allocator.apply(segmentBytes));
+        segments.add(added);
+        return added;
+    }
 
-private void compact(Segment segment, boolean keepLiveEntries) {
+    private void compact(Segment segment, boolean keepLiveEntries) {
         ByteBuffer memory = segment.memory;
         int end = 0;
         int at = 0;

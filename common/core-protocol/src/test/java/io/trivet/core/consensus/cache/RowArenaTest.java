@@ -19,10 +19,12 @@ class RowArenaTest {
     private static final int MAX_BYTES = 1 << 20;
 
     private long allocatedBytes;
-private boolean outOfMemory;
+    private boolean outOfMemory;
     private final RowArena arena = new RowArena(MAX_BYTES, bytes -> {
-        if (outOfMemory) { throw new OutOfMemoryError(); }
-allocatedBytes += bytes;
+        if (outOfMemory) {
+            throw new OutOfMemoryError();
+        }
+        allocatedBytes += bytes;
         return ByteBuffer.allocateDirect(bytes);
     });
     private final Random random = new Random(1);
@@ -65,14 +67,14 @@ allocatedBytes += bytes;
 
     @Test
     void keepsItsSizeIfJavaRefusesMoreMemory() {
-outOfMemory = true;
-put(owner, IntStream.range(0, 3_000));
-assertEquals(0, kept(0, 1_000));
-assertEquals(100, kept(2_900, 3_000));
-}
+        outOfMemory = true;
+        put(owner, IntStream.range(0, 3_000));
+        assertEquals(0, kept(0, 1_000));
+        assertEquals(100, kept(2_900, 3_000));
+    }
 
-@Test
-void theRowsOfAReleasedOwnerMakeRoom() {
+    @Test
+    void theRowsOfAReleasedOwnerMakeRoom() {
         long other = arena.newOwner();
         put(owner, IntStream.range(0, 1_500));
         put(other, IntStream.range(0, 2_000));
