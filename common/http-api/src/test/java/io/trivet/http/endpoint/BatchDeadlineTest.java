@@ -11,7 +11,7 @@ class BatchDeadlineTest {
 
     @Test
     void slowsDownAndStopsEarlierOnASlowCluster() {
-        now = 4_000;
+        now = 3_900;
         deadline.record(10);
         assertFalse(deadline.isNear());
         deadline.record(300);
