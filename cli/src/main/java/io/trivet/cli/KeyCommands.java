@@ -252,7 +252,7 @@ final class KeyCommands {
             description = {"Adds to a counter, and prints the sum.", "An absent key counts as 0."},
             footer = {
                 "  trivet increment visits",
-                "  trivet increment stock -5",
+                "  trivet increment stock -5 --min 0",
                 "  trivet increment rate/ann --ttl 1m --max 100"
             })
     static final class Increment extends Write {
@@ -272,9 +272,13 @@ final class KeyCommands {
                 description = "Changes nothing if the sum would exceed N, with exit code 4.")
         private long max = Long.MAX_VALUE;
 
+        @Option(names = "--min", paramLabel = "N", description = "Does the same if the sum would fall below N.")
+        private Long min;
+
         @Override
         int run() {
-            long sum = await(client.increment(key, amount, options().setTtl(ttl).setMax(max)));
+            WriteOptions options = options().setTtl(ttl).setMax(max);
+            long sum = await(client.increment(key, amount, min == null ? options : options.setMin(min)));
             if (shared.json()) {
                 streams.printJson(JsonObject.of("key", key, "value", sum));
             } else {

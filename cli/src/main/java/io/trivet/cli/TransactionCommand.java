@@ -29,12 +29,12 @@ import picocli.CommandLine.Parameters;
             "  get KEY",
             "  put KEY VALUE [ttl TIME] [content-type TYPE]",
             "  delete KEY",
-            "  increment KEY AMOUNT [ttl TIME] [max N]",
+            "  increment KEY AMOUNT [ttl TIME] [min N] [max N]",
             "%nExit code 9 means that the writes were done, but a retry has lost the values",
             "of the gets. Do not run the transaction again."
         },
         footer = {
-            "  trivet txn if-absent order/7 put order/7 paid increment stock -1",
+            "  trivet txn if-absent order/7 put order/7 paid increment stock -1 min 0",
             "  trivet txn get account/ann get account/bob -o json",
             "  trivet lock job -- sh -c 'trivet txn if-held \"$TRIVET_LEASE\" put job done'",
             "  trivet txn -- put flags --verbose delete draft"

@@ -4,6 +4,7 @@ import io.trivet.api.WriteOptions;
 import io.trivet.client.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -53,7 +54,7 @@ final class TransactionScript {
             case "put" -> transaction.put(next(step, "KEY"), next(step, "VALUE"), options("content-type"));
             case "delete" -> transaction.delete(next(step, "KEY"));
             case "increment" ->
-                transaction.increment(next(step, "KEY"), next(step, "AMOUNT", Long::valueOf), options("max"));
+                transaction.increment(next(step, "KEY"), next(step, "AMOUNT", Long::valueOf), options("min", "max"));
             default -> throw wrong("Expected a condition or an operation, but found '" + step + "'.");
         }
     }
@@ -73,13 +74,14 @@ final class TransactionScript {
         }
     }
 
-    /** @param own the option that this kind of write has besides {@code ttl} */
-    private WriteOptions options(String own) {
+    /** @param own the options that this kind of write has besides {@code ttl} */
+    private WriteOptions options(String... own) {
         WriteOptions options = new WriteOptions();
-        while ("ttl".equals(words.peek()) || own.equals(words.peek())) {
+        while ("ttl".equals(words.peek()) || Arrays.asList(own).contains(words.peek())) {
             String option = words.remove();
             switch (option) {
                 case "ttl" -> options.setTtl(next(option, "TIME", new DurationArgument()::convert));
+                case "min" -> options.setMin(next(option, "N", Long::valueOf));
                 case "max" -> options.setMax(next(option, "N", Long::valueOf));
                 default -> options.setContentType(next(option, "TYPE"));
             }

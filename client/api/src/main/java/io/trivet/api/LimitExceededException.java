@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The increment was not done, because it would exceed {@link WriteOptions#setMax}. The type is {@code limit-exceeded}.
- */
+/** The increment was not done, because of its {@code min} or {@code max}. The type is {@code limit-exceeded}. */
 public final class LimitExceededException extends NotDoneException {
     private static final long serialVersionUID = 1;
 

@@ -8,6 +8,7 @@ public final class WriteOptions {
     private String ifMatch;
     private String ifNoneMatch;
     private Duration ttl;
+    private Long min;
     private Long max;
     private String contentType;
     private boolean acksAll;
@@ -23,6 +24,7 @@ public final class WriteOptions {
         ifMatch = other.ifMatch;
         ifNoneMatch = other.ifNoneMatch;
         ttl = other.ttl;
+        min = other.min;
         max = other.max;
         contentType = other.contentType;
         acksAll = other.acksAll;
@@ -69,7 +71,18 @@ public final class WriteOptions {
         return this;
     }
 
-    /** Returns the limit of an increment, or null. */
+    /** Returns the lower limit of an increment, or null. */
+    public Long getMin() {
+        return min;
+    }
+
+    /** Fails an increment with a {@link LimitExceededException} if it would lower the counter below this number. */
+    public WriteOptions setMin(long min) {
+        this.min = min;
+        return this;
+    }
+
+    /** Returns the upper limit of an increment, or null. */
     public Long getMax() {
         return max;
     }

@@ -51,7 +51,7 @@ public interface Batch {
         return increment(key, delta, new WriteOptions());
     }
 
-    /** Adds an increment with conditions, {@code ttl} or {@code max}. */
+    /** Adds an increment with conditions, {@code ttl}, {@code min} or {@code max}. */
     Future<Long> increment(String key, long delta, WriteOptions options);
 
     /** Adds a new expiry. An absent key fails with the type {@code no-such-key}. */

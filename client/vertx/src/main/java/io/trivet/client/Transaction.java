@@ -65,7 +65,7 @@ public interface Transaction {
         return increment(key, delta, new WriteOptions());
     }
 
-    /** Adds an increment with the options {@code ttl} and {@code max}. A sum above the limit fails the transaction. */
+    /** Adds an increment with {@code ttl}, {@code min} or {@code max}. A sum beyond a limit fails the transaction. */
     Transaction increment(String key, long delta, WriteOptions options);
 
     /**

@@ -143,8 +143,9 @@ final class ApiRoutes {
                 "increment",
                 "touch",
                 "ttl",
+                "min",
                 "max");
-        data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "max", "acks", "timeout");
+        data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "min", "max", "acks", "timeout");
         data(GET, "/v1/kv", keys::list, "prefix", "after", "limit", "values", "conflicts", "timeout");
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "after", "timeout");

@@ -191,6 +191,7 @@ paths:
           schema: { type: string, const: '' }
           allowEmptyValue: true
         - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Min'
         - $ref: '#/components/parameters/Max'
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Timeout'
@@ -234,6 +235,7 @@ paths:
           schema: { type: string, const: '' }
           allowEmptyValue: true
         - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Min'
         - $ref: '#/components/parameters/Max'
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Timeout'
@@ -638,7 +640,7 @@ paths:
         '400': { $ref: '#/components/responses/Malformed' }
         '408': { $ref: '#/components/responses/TooSlow' }
         '409':
-          description: The increment at `failed_operation` found no number, or would exceed its `max`. Nothing was changed.
+          description: The increment at `failed_operation` found no number, or would pass its `min` or `max`. Nothing was changed.
           content:
             application/problem+json:
               schema: { $ref: '#/components/schemas/Problem' }
@@ -1714,6 +1716,11 @@ components:
       description: The time to live, from 1ms to 36500d
       schema: { type: string, pattern: '^([0-9]{1,15}(ms|s|m|h|d))+$' }
       example: 60s
+    Min:
+      name: min
+      in: query
+      description: An increment that would lower the counter below this number gets 409
+      schema: { type: integer, format: int64 }
     Max:
       name: max
       in: query
@@ -2110,8 +2117,9 @@ components:
           schema: { $ref: '#/components/schemas/Problem' }
     NotIncremented:
       description: |
-        The sum would exceed `max` (`limit-exceeded`), or the value or the sum is not a 64-bit decimal integer
+        The sum would pass `min` or `max` (`limit-exceeded`), or the value or the sum is not a 64-bit decimal integer
         (`not-a-number`). Nothing was changed. If a counter at its limit expires, `Retry-After` says when.
+        Until the upgrade from 1.0 is finalized, `min` gets `command-refused`.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2373,7 +2381,8 @@ components:
           description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
         ttl: { type: string, description: 'The time to live of a put, a touch or a new counter' }
         by: { type: integer, format: int64, default: 1, description: The amount of an increment }
-        max: { type: integer, format: int64, description: The limit of an increment }
+        min: { type: integer, format: int64, description: The lower limit of an increment }
+        max: { type: integer, format: int64, description: The upper limit of an increment }
         version:
           type: integer
           format: int64
@@ -2463,7 +2472,8 @@ components:
           description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
         ttl: { type: string, description: The time to live of a put or a new counter }
         by: { type: integer, format: int64, default: 1, description: The amount of an increment }
-        max: { type: integer, format: int64, description: The limit of an increment }
+        min: { type: integer, format: int64, description: The lower limit of an increment }
+        max: { type: integer, format: int64, description: The upper limit of an increment }
     TransactionResults:
       description: One result for each operation, in the order of the request
       type: array

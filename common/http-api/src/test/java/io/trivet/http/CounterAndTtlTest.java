@@ -3,8 +3,11 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.FixedValues;
 import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,26 @@ class CounterAndTtlTest {
                 .hasNo("retry-after");
         SERVER.workers.clockAhead.set(3_600_001);
         SERVER.post(limited).is(201).hasBody("2");
+    }
+
+    @Test
+    void aMinimumStopsOnlyIncrementsThatLowerTheCounter() {
+        SERVER.post("/v1/kv/n?increment=-1&min=0").problem(409, "limit-exceeded");
+        SERVER.post("/v1/kv/n?increment=3&min=10").is(201).hasBody("3");
+        SERVER.post("/v1/kv/n/increment?by=-4&min=0").problem(409, "limit-exceeded");
+        SERVER.post("/v1/kv/n?increment=-3&min=0").is(200).hasBody("0");
+        SERVER.post("/v1/kv/n?touch&ttl=1s&min=0").is(400);
+    }
+
+    @Test
+    void noLeaderGetsAMinimumBeforeTheUpgradeIsFinalized() {
+        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
+        String body = "{'operations':[{'op':'increment','key':'n','min':0}]}".replace('\'', '"');
+        SERVER.post("/v1/kv/n?increment=1&min=0").problem(409, "command-refused");
+        SERVER.call("POST", "/v1/txn", body).problem(409, "command-refused");
+        JsonObject batch = SERVER.call("POST", "/v1/batch", body).json();
+        assertEquals(409, batch.getJsonArray("results").getJsonObject(0).getInteger("status"));
+        SERVER.post("/v1/kv/n?increment=1").is(201);
     }
 
     @Test

@@ -106,6 +106,7 @@ final class KeyRequests {
         OptionsCheck.requireApplicable("increment", options);
         RequestUri uri = uri(key).with("increment", Long.toString(delta))
                 .with("ttl", format(options.getTtl()))
+                .with("min", Objects.toString(options.getMin(), null))
                 .with("max", Objects.toString(options.getMax(), null));
         return write(
                 HttpMethod.POST,

@@ -21,6 +21,7 @@ final class OperationJson {
         OptionsCheck.requireApplicable(op, options);
         return JsonObject.of("op", op, "key", checked(key))
                 .put("ttl", KeyRequests.format(options.getTtl()))
+                .put("min", options.getMin())
                 .put("max", options.getMax())
                 .put("type", options.getContentType())
                 .put("if_match", options.getIfMatch())

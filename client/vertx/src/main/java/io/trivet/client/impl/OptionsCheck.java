@@ -80,6 +80,7 @@ final class OptionsCheck {
                 options.getContentType() == null || put || operation.equals("restore"),
                 "contentType",
                 "applies only to a put");
+        require(options.getMin() == null || increment, "min", "applies only to an increment");
         require(options.getMax() == null || increment, "max", "applies only to an increment");
     }
 

@@ -42,6 +42,7 @@ public final class OperationCodec {
     private static final int GET_EVEN_IF_DELETED = 10;
     private static final int CAUSAL = 11;
     private static final int MERGE = 12;
+    private static final int INCREMENT_WITH_MIN = 13;
 
     // Preconditions
     private static final int MIN_ETAG_BYTES = 9;
@@ -133,10 +134,13 @@ public final class OperationCodec {
         } else if (action instanceof Operation.Action.Delete) {
             out.writeByte(DELETE);
         } else if (action instanceof Operation.Action.Increment increment) {
-            out.writeByte(INCREMENT);
+            out.writeByte(increment.hasMin() ? INCREMENT_WITH_MIN : INCREMENT);
             out.writeFixed(increment.delta());
             out.writeVarint(increment.ttlMillis());
             out.writeFixed(increment.max());
+            if (increment.hasMin()) {
+                out.writeFixed(increment.min());
+            }
         } else if (action instanceof Operation.Action.Touch touch) {
             out.writeByte(TOUCH);
             out.writeVarint(touch.ttlMillis());
@@ -198,7 +202,12 @@ public final class OperationCodec {
                         in.readVarint(),
                         in.readOptional(from -> new Operation.Action.Saved(from.readVarint(), from.readExpiry())));
             case DELETE -> new Operation.Action.Delete();
-            case INCREMENT -> new Operation.Action.Increment(in.readFixedLong(), in.readVarint(), in.readFixedLong());
+            case INCREMENT, INCREMENT_WITH_MIN ->
+                new Operation.Action.Increment(
+                        in.readFixedLong(),
+                        in.readVarint(),
+                        in.readFixedLong(),
+                        type == INCREMENT ? Operation.Action.Increment.NO_MIN : in.readFixedLong());
             case TOUCH -> new Operation.Action.Touch(in.readVarint());
             case ACQUIRE ->
                 new Operation.Action.Acquire(

@@ -81,6 +81,10 @@ final class RequestFormatTest {
         TransactionStep limited =
                 new TransactionStep.WriteIntent(9, 500, Optional.empty(), Optional.empty(), query, 700);
         second.add(FORMAT, "execute.write-intent-with-limit", execute(limited, Precondition.NONE, false));
+        second.add(
+                FORMAT,
+                "execute.increment-with-min",
+                execute(new Action.Increment(-1, 60_000, 100, -5), Precondition.NONE, false));
         second.add(FORMAT, "command.set-users", SET_USERS);
         second.verify();
     }
@@ -139,7 +143,7 @@ final class RequestFormatTest {
         addAction("put", new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.empty()));
         addAction("restore", new Action.Put(VALUE.bytes(), "", 0, Optional.of(new Action.Saved(7, TIME))));
         addAction("delete", new Action.Delete());
-        addAction("increment", new Action.Increment(-1, 60_000, 100));
+        addAction("increment", new Action.Increment(-1, 60_000, 100, Action.Increment.NO_MIN));
         addAction("touch", new Action.Touch(60_000));
         addAction("acquire", new Action.Acquire(ID, "owner", 3, 5_000, 400));
         addAction("renew", new Action.Renew(ID));

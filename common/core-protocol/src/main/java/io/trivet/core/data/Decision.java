@@ -18,7 +18,7 @@ public record Decision(Kind kind, int index) {
         /** The increment at the index has found no decimal number, or would overflow. */
         NOT_A_NUMBER,
 
-        /** The increment at the index would raise the value above its maximum. */
+        /** The increment at the index would raise the value above its maximum, or lower it below its minimum. */
         LIMIT_EXCEEDED,
 
         /** The values of the gets exceed the limit of this request. The anchor does not remember this decision. */

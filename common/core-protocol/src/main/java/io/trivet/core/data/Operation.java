@@ -81,10 +81,17 @@ public record Operation(
          *
          * @param ttlMillis applies only if the increment creates the key; an existing key keeps its expiry
          * @param max the increment is declined if it would raise the value above this number
+         * @param min the increment is declined if it would lower the value below this number
          */
-        record Increment(long delta, long ttlMillis, long max) implements Operation.Action {
+        record Increment(long delta, long ttlMillis, long max, long min) implements Operation.Action {
+            public static final long NO_MIN = Long.MIN_VALUE;
+
             public Increment(long delta) {
-                this(delta, NO_TTL, Long.MAX_VALUE);
+                this(delta, NO_TTL, Long.MAX_VALUE, NO_MIN);
+            }
+
+            public boolean hasMin() {
+                return min != NO_MIN;
             }
         }
 

@@ -27,7 +27,7 @@ public record WriteReply(Kind kind, RowStamp etag, long version, long counter, l
         NOT_A_NUMBER,
         /** The id was already used for a different request. */
         ANOTHER_REQUEST,
-        /** The increment would raise the value above its maximum. */
+        /** The increment would raise the value above its maximum, or lower it below its minimum. */
         LIMIT_EXCEEDED,
         /** Others hold the lock or wait for it, and the request does not wait. */
         LOCK_BUSY,

@@ -192,7 +192,7 @@ public class RowSamples {
                 () -> new Operation.Action.Merge(bytes()),
                 () -> new Operation.Action.Put(bytes(), text(), number()),
                 Operation.Action.Delete::new,
-                () -> new Operation.Action.Increment(number(), number(), number()),
+                () -> new Operation.Action.Increment(number(), number(), number(), number()),
                 () -> new Operation.Action.Acquire(
                         uuid(), "zo\u00eb", random.nextInt(1_001), random.nextInt(86_400_001), random.nextInt(30_001)),
                 () -> new Operation.Action.Renew(uuid()),

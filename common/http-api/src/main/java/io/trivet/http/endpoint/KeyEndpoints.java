@@ -37,8 +37,8 @@ public final class KeyEndpoints {
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
     private static final Set<String> TOUCH_PARAMETERS = Set.of(TOUCH, "ttl", "timeout");
-    private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "ttl", "max", "acks", "timeout");
-    private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "ttl", "max", "acks", "timeout");
+    private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "ttl", "min", "max", "acks", "timeout");
+    private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "ttl", "min", "max", "acks", "timeout");
 
     private final KeyValueService service;
     private final AcksAllWaiter replication;
@@ -104,7 +104,8 @@ public final class KeyEndpoints {
         Action increment = RequestFieldParser.increment(
                 query.get(deltaParameter).filter(text -> !text.isEmpty()).map(text -> number(deltaParameter, text)),
                 query.get("ttl").map(RequestFieldParser::ttlMillis),
-                query.get("max").map(text -> number("max", text)));
+                query.get("max").map(text -> number("max", text)),
+                query.get("min").map(text -> number("min", text)));
         return writeWithAcks(key, increment, request, receipt -> {
             String counter = Long.toString(receipt.reply().counter());
             return ApiResponse.text(receipt.created() ? 201 : 200, counter);

@@ -9,6 +9,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ApiRequest;
@@ -118,6 +119,7 @@ public final class KeyValueService {
                 .ifPresent(
                         audit -> audit.describeWrite(key, action, options.id()).beginChange());
         options.caller().require(key, action);
+        requireSupported(action);
         User user = options.caller().user();
         int fingerprint = RequestFingerprint.of(key, action, options.condition());
         GatewayRequest operation = new GatewayRequest(
@@ -131,6 +133,17 @@ public final class KeyValueService {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
             return outcomes.requireWritten(result, options.id().isPresent());
         });
+    }
+
+    /** Until the upgrade is finalized, a leader may be unable to read an increment with a minimum. */
+    public void requireSupported(Action action) {
+        if (action instanceof Action.Increment increment
+                && increment.hasMin()
+                && ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
+            throw new ProblemException(
+                    ProblemType.COMMAND_REFUSED,
+                    "The cluster cannot check 'min' yet. Nothing was changed. Run 'trivet upgrade finalize'.");
+        }
     }
 
     /** Reads at the consistency level that the request asks for. */

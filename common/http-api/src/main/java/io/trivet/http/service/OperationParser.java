@@ -31,6 +31,7 @@ public final class OperationParser {
     private Optional<String> type = Optional.empty();
     private Optional<Long> ttl = Optional.empty();
     private Optional<Long> by = Optional.empty();
+    private Optional<Long> min = Optional.empty();
     private Optional<Long> max = Optional.empty();
     private Optional<Long> version = Optional.empty();
     private Optional<Long> expiresAt = Optional.empty();
@@ -43,8 +44,8 @@ public final class OperationParser {
     public enum Syntax {
         BATCH(
                 "get put delete increment touch restore",
-                "op key value type ttl by max version expires_at if_match if_none_match idempotency_key"),
-        TRANSACTION("get put delete increment", "op key value type ttl by max");
+                "op key value type ttl by min max version expires_at if_match if_none_match idempotency_key"),
+        TRANSACTION("get put delete increment", "op key value type ttl by min max");
 
         private final List<String> operations;
         private final List<String> fields;
@@ -109,6 +110,7 @@ public final class OperationParser {
             case "type" -> type = Optional.of(RequestFieldParser.mediaType(input.string(name)));
             case "ttl" -> ttl = Optional.of(RequestFieldParser.ttlMillis(input.string(name)));
             case "by" -> by = Optional.of(input.integer(name));
+            case "min" -> min = Optional.of(input.integer(name));
             case "max" -> max = Optional.of(input.integer(name));
             case "version" -> version = Optional.of(input.integer(name));
             case "expires_at" -> expiresAt = Optional.of(parseTime(input.string(name)));
@@ -168,8 +170,8 @@ public final class OperationParser {
         if ((version.isPresent() || expiresAt.isPresent()) && !op.equals("restore")) {
             throw JsonReader.malformed("Only a restore accepts 'version' and 'expires_at'.");
         }
-        if ((by.isPresent() || max.isPresent()) && !op.equals("increment")) {
-            throw JsonReader.malformed("Only an increment accepts 'by' and 'max'.");
+        if ((by.isPresent() || min.isPresent() || max.isPresent()) && !op.equals("increment")) {
+            throw JsonReader.malformed("Only an increment accepts 'by', 'min' and 'max'.");
         }
         return switch (op) {
             case "put" -> put(Optional.empty());
@@ -180,7 +182,7 @@ public final class OperationParser {
                 requireValid(
                         !hasValue,
                         "An increment takes 'by' instead of 'value' and 'type'.",
-                        RequestFieldParser.increment(by, ttl, max));
+                        RequestFieldParser.increment(by, ttl, max, min));
             case "touch" ->
                 requireValid(
                         !hasValue && ttl.isPresent(),

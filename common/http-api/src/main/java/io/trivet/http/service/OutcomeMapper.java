@@ -143,7 +143,7 @@ public final class OutcomeMapper {
     private static ProblemException limitExceeded(WriteReply reply) {
         ProblemException problem = withCurrentVersion(
                 ProblemType.LIMIT_EXCEEDED,
-                "The increment would raise the counter above 'max'. Nothing was changed.",
+                "The increment would take the counter below 'min' or above 'max'. Nothing was changed.",
                 reply);
         return reply.counter() == 0
                 ? problem

@@ -78,8 +78,13 @@ public final class RequestFieldParser {
         return parseDuration("ttl", text, 1, MAX_TTL_MILLIS, "such as 60s or 1h30m, between 1ms and 36500d");
     }
 
-    public static Action increment(Optional<Long> by, Optional<Long> ttlMillis, Optional<Long> max) {
-        return new Action.Increment(by.orElse(1L), ttlMillis.orElse(Action.NO_TTL), max.orElse(Long.MAX_VALUE));
+    public static Action increment(
+            Optional<Long> by, Optional<Long> ttlMillis, Optional<Long> max, Optional<Long> min) {
+        return new Action.Increment(
+                by.orElse(1L),
+                ttlMillis.orElse(Action.NO_TTL),
+                max.orElse(Long.MAX_VALUE),
+                min.orElse(Action.Increment.NO_MIN));
     }
 
     public static long timeoutMillis(QueryParameters query, long defaultMillis) {

@@ -66,6 +66,9 @@ public final class RequestFingerprint {
             add(2);
         } else if (action instanceof Action.Increment increment) {
             add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
+            if (increment.hasMin()) {
+                add(increment.min());
+            }
         } else if (action instanceof Action.Touch touch) {
             add(4).add(touch.ttlMillis());
         } else if (action instanceof Action.OnLock onLock) {

@@ -105,6 +105,7 @@ public final class TransactionEndpoint implements Endpoint {
         parsed.conditions().forEach(condition -> caller.requireRead(condition.key()));
         operations.forEach(item -> caller.require(item.key(), item.action()));
 
+        operations.forEach(item -> service.requireSupported(item.action()));
         User user = caller.user();
         // A replay can reveal a decision about keys that this user may not read, so bind the fingerprint to the user.
         boolean readsAll = user.read().covers(Bytes.EMPTY);

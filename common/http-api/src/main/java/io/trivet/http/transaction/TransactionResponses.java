@@ -120,7 +120,8 @@ final class TransactionResponses {
                         index,
                         "is not a 64-bit decimal integer, or the sum would overflow");
             case LIMIT_EXCEEDED ->
-                failedIncrement(ProblemType.LIMIT_EXCEEDED, transaction, index, "would rise above 'max'");
+                failedIncrement(
+                        ProblemType.LIMIT_EXCEEDED, transaction, index, "would fall below 'min' or rise above 'max'");
             case RESULT_TOO_LARGE ->
                 new ProblemException(
                         ProblemType.CONTENT_TOO_LARGE,

@@ -37,6 +37,14 @@ final class TokenFormatTest {
         file.verify();
     }
 
+    @Test
+    void fingerprintsOfTheSecondClusterVersion() throws IOException {
+        SampleFile file = new SampleFile(2, "fingerprints");
+        Action increment = new Action.Increment(-1, 60_000, 100, -5);
+        file.addResult("increment-with-min", RequestFingerprint.of(KEY, increment, Precondition.NONE));
+        file.verify();
+    }
+
     /** A retry may reach a node of another release, which must not mistake it for a different request. */
     @Test
     void fingerprints() throws IOException {
@@ -44,7 +52,7 @@ final class TokenFormatTest {
         Map<String, Action> actions = Map.of(
                 "put", new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.of(new Action.Saved(7, TIME))),
                 "delete", new Action.Delete(),
-                "increment", new Action.Increment(-1, 60_000, 100),
+                "increment", new Action.Increment(-1, 60_000, 100, Action.Increment.NO_MIN),
                 "touch", new Action.Touch(60_000),
                 "acquire", new Action.Acquire(ID, "owner", 3, 5_000, 400),
                 "renew", new Action.Renew(ID),

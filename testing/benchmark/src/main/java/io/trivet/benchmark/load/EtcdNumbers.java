@@ -53,7 +53,11 @@ public record EtcdNumbers(LocalHttpClient http) implements TransferLoad.NumberSt
         for (int i = 0; i < keys.size(); i++) {
             String key = encoded(keys.get(i));
             Versioned old = current.get(i);
-            String value = encoded(Long.toString(old.value + amounts.get(keys.get(i))));
+            long sum = old.value + amounts.get(keys.get(i));
+            if (sum < 0) {
+                return Future.succeededFuture(Verdict.REJECTED);
+            }
+            String value = encoded(Long.toString(sum));
             conditions.add(JsonObject.of("key", key, "target", "MOD", "result", "EQUAL", "mod_revision", old.revision));
             puts.add(JsonObject.of("request_put", JsonObject.of("key", key, "value", value)));
         }

@@ -23,7 +23,7 @@ public record TransferLoad(NumberStore store, List<Integer> ports, Measurement m
 
     /** Numbers that are stored under keys. Each call is atomic, and goes to the node at the given port. */
     public interface NumberStore {
-        /** Adds each amount to its key. The future never fails. */
+        /** Adds each amount to its key, unless a number would fall below 0. The future never fails. */
         Future<Verdict> add(int port, Map<String, Long> amounts);
 
         /** A missing key counts as 0. */

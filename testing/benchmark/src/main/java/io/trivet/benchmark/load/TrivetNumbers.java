@@ -29,7 +29,7 @@ public record TrivetNumbers(LocalHttpClient http) implements TransferLoad.Number
 
     @Override
     public Future<Verdict> add(int port, Map<String, Long> amounts) {
-        return verdict(send(port, increments(amounts)));
+        return verdict(send(port, increments(amounts).map(increment -> increment.put("min", 0))));
     }
 
     @Override

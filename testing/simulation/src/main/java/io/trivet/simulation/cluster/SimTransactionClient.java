@@ -96,11 +96,15 @@ final class SimTransactionClient {
         }
         return switch (random.below(4)) {
             case 0 -> new Operation.Action.Delete();
-            case 1 ->
-                new Operation.Action.Increment(
-                        random.between(1, 3), Operation.Action.NO_TTL, random.oneIn(6) ? 100 : Long.MAX_VALUE);
+            case 1 -> randomIncrement();
             default -> RandomOperations.put(random, cluster);
         };
+    }
+
+    private Operation.Action randomIncrement() {
+        int delta = random.pick(List.of(1, 2, -2));
+        return new Operation.Action.Increment(
+                delta, Operation.Action.NO_TTL, random.oneIn(6) ? 100 : Long.MAX_VALUE, 0);
     }
 
     private Condition randomCondition(Bytes key) {

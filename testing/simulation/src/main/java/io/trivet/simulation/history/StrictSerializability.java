@@ -167,8 +167,9 @@ public final class StrictSerializability {
             value = Long.parseLong(put.value().text());
         } else if (write.action() instanceof Operation.Action.Increment increment) {
             value += increment.delta();
-            if (value > increment.max() || value != reply.counter()) {
-                return value > increment.max() && reply.kind() == Kind.LIMIT_EXCEEDED;
+            boolean beyond = increment.delta() > 0 ? value > increment.max() : value < increment.min();
+            if (beyond || value != reply.counter()) {
+                return beyond && reply.kind() == Kind.LIMIT_EXCEEDED;
             }
         } else if (kind == Kind.CREATED) {
             return reply.kind() == Kind.ABSENT;

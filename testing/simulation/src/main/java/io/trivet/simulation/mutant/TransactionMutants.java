@@ -11,6 +11,9 @@ final class TransactionMutants {
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
+                    "min: an increment ignores its minimum",
+                    in("WriteBatchApplier").replace("sum < increment.min()", "false")),
+            Mutant.of(
                     "T1: a GET ignores an intent",
                     in("ChosenRow").replace("!isExpired() && intent().isEmpty()", "!isExpired()")),
             Mutant.of(

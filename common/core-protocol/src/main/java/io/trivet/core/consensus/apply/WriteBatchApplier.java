@@ -174,7 +174,7 @@ public final class WriteBatchApplier {
         } catch (NumberFormatException | ArithmeticException notANumber) {
             return decline(operation, mayBeDuplicate, Kind.NOT_A_NUMBER);
         }
-        if (increment.delta() > 0 && sum > increment.max()) {
+        if (increment.delta() > 0 && sum > increment.max() || increment.delta() < 0 && sum < increment.min()) {
             long millisLeft = state.expiresAt() == KeyState.NEVER ? 0 : state.expiresAt() - wallClockMillis;
             return decline(operation, mayBeDuplicate, reply(Kind.LIMIT_EXCEEDED, millisLeft));
         }
