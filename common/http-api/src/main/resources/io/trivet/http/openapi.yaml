@@ -542,6 +542,12 @@ paths:
         Only operations on the same key run in order. After an unknown outcome, the remaining operations on that key are
         skipped. A response holds up to 8 MiB of values; a `get` that does not fit fails with 413.
       parameters:
+        - name: Trivet-Renewal
+          in: header
+          description: |
+            Lets the batch pass the queue of a busy node. The batch may then have only up to 16 touches and deletes, each
+            with an ETag in `if_match`.
+          schema: { type: string, enum: ['true'] }
         - $ref: '#/components/parameters/Timeout'
       requestBody:
         required: true

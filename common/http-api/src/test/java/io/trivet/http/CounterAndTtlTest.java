@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests counters, expiry and the parsing of durations. */
 class CounterAndTtlTest {
     private static final HttpTestServer SERVER = new HttpTestServer();
+
+    @AfterEach
+    void finalizeUpgrade() {
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
+    }
 
     @AfterAll
     static void close() {

@@ -9,7 +9,9 @@ import io.trivet.http.InMemoryWorkers.Behavior;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +66,7 @@ class HttpOverloadTest {
         SERVER.get("/health/live").is(200);
         SERVER.get("/v1/cluster").is(200);
         SERVER.post("/v1/kv/lease?touch&ttl=1h", "If-Match: *").is(200);
+        requireThatOnlyBatchesOfRenewalsPass();
 
         SERVER.workers.silentAbout = Optional.empty();
         patient.read().is(201);
@@ -71,7 +74,26 @@ class HttpOverloadTest {
         clients.forEach(RawHttpClient::close);
         awaitIdle();
         SERVER.get("/v1/kv/b").is(404);
-        assertEquals(refusedBefore + 3, SERVER.metric("http.refused"));
+        assertEquals(refusedBefore + 5, SERVER.metric("http.refused"));
+    }
+
+    private static void requireThatOnlyBatchesOfRenewalsPass() {
+        String etag = SERVER.post("/v1/kv/lease?touch&ttl=1h", "If-Match: *")
+                .header("etag")
+                .orElseThrow();
+        JsonObject touch = JsonObject.of("op", "touch", "key", "lease", "ttl", "1h", "if_match", etag);
+        String renewal = "Trivet-Renewal: true";
+        SERVER.call("POST", "/v1/batch", batchOf(16, touch), renewal).is(200);
+        SERVER.call("POST", "/v1/batch", batchOf(17, touch), renewal).is(400);
+        SERVER.call("POST", "/v1/batch", batchOf(1, JsonObject.of("op", "delete", "key", "lease")), renewal)
+                .is(400);
+        SERVER.call("POST", "/v1/batch?timeout=100ms", batchOf(1, touch)).problem(503, "overloaded");
+        SERVER.call("PUT", "/v1/kv/b?timeout=100ms", "1", renewal).problem(503, "overloaded");
+    }
+
+    private static String batchOf(int copies, JsonObject operation) {
+        return JsonObject.of("operations", Collections.nCopies(copies, operation))
+                .encode();
     }
 
     @Test

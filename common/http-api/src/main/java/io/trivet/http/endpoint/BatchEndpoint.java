@@ -6,6 +6,7 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
+import io.trivet.http.server.HttpDispatcher;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestAudit;
@@ -79,7 +80,8 @@ public final class BatchEndpoint implements Endpoint {
         RequestMemory.Ticket ticket = request.ticket();
         Caller caller = request.caller();
         Optional<RequestAudit> audit = request.audit();
-        return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes))
+        boolean renewal = request.headers().contains(HttpDispatcher.RENEWAL_HEADER);
+        return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes, renewal))
                 .compose(items -> service.calls()
                         .withOperations(
                                 caller,

@@ -13,6 +13,9 @@ import java.util.function.ToLongFunction;
 
 /** Calls the endpoints, and holds the objects that each {@link HttpExchange} of one event loop needs. */
 public final class HttpDispatcher {
+    public static final String RENEWAL_HEADER = "Trivet-Renewal";
+    private static final int MAX_RENEWAL_BYTES = 32 << 10;
+
     final Vertx vertx;
     final HttpApiSettings settings;
     final AccessGuard guard;
@@ -60,7 +63,11 @@ public final class HttpDispatcher {
     }
 
     private Future<ApiResponse> serveInTurn(Route route, ApiRequest request) {
-        Work.Kind kind = request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
+        // The endpoint rejects such a batch if it has other operations than a few renewals.
+        boolean renewsKeys = request.headers().contains(RENEWAL_HEADER)
+                && route.path().toString().equals("/v1/batch")
+                && request.body().length <= MAX_RENEWAL_BYTES;
+        Work.Kind kind = renewsKeys || request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
         return queue.run(
                 request.caller(),
                 new Work(kind, 1, 0, request.body().length),

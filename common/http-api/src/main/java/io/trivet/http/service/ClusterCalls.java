@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 public final class ClusterCalls {
     private static final int SMALL_BYTES = KeyState.Content.LARGE_BYTES;
-    private static final int MAX_LIGHT_OPERATIONS = 16;
+    public static final int MAX_LIGHT_OPERATIONS = 16;
 
     /** A page asks every partition, but each costs much less than an operation. */
     private static final int OPERATIONS_PER_PAGE = 16;
