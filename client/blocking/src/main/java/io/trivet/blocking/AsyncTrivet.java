@@ -117,7 +117,8 @@ public final class AsyncTrivet {
     /** Reads a JSON value as an object. The result is empty if the key does not exist. */
     public <T> CompletableFuture<Optional<T>> getJson(String key, Class<T> type) {
         CompletableFuture<Optional<KeyValue>> read = get(key);
-        CompletableFuture<Optional<T>> parsed = read.thenApply(found -> found.map(entry -> calls.parse(entry, type)));
+        CompletableFuture<Optional<T>> parsed =
+                read.thenApply(found -> found.map(entry -> calls.parse(entry, new JsonType<>(type))));
         parsed.whenComplete((value, failure) -> read.cancel(false));
         return parsed;
     }

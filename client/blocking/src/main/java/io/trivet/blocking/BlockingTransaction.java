@@ -26,7 +26,8 @@ public final class BlockingTransaction {
 
     /** Requires that the lease still holds its lock. The cluster checks this, so a frozen holder cannot write. */
     public BlockingTransaction ifHeld(Lease lease) {
-        return ifHeld(lease.key(), lease.id(), lease.fencingNumber());
+        transaction.ifHeld(lease.lease);
+        return this;
     }
 
     /** Requires that a lease of any process holds its lock. {@link Lease} has the three values. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
+import java.lang.reflect.Type;
 
 /** Ignores unknown fields, so that an older version of an application can read what a newer one has written. */
 final class DefaultJsonCodec implements JsonCodec {
@@ -16,6 +17,11 @@ final class DefaultJsonCodec implements JsonCodec {
     @Override
     public <T> T read(byte[] json, Class<T> type) throws IOException {
         return Lazy.MAPPER.readValue(json, type);
+    }
+
+    @Override
+    public Object readGeneric(byte[] json, Type type) throws IOException {
+        return Lazy.MAPPER.readValue(json, Lazy.MAPPER.constructType(type));
     }
 
     /** An application without typed values need not load Jackson's mapper. */

@@ -1,6 +1,7 @@
 package io.trivet.blocking;
 
 import java.io.IOException;
+import java.lang.reflect.Type;
 
 /**
  * Converts typed values. The default handles records, beans and {@code java.time}. It is a renamed copy of Jackson, so
@@ -12,4 +13,9 @@ public interface JsonCodec {
 
     /** Parses JSON in UTF-8. */
     <T> T read(byte[] json, Class<T> type) throws IOException;
+
+    /** Parses JSON as a generic type. Only a {@link JsonType} needs this method. */
+    default Object readGeneric(byte[] json, Type type) throws IOException {
+        throw new UnsupportedOperationException("Implement JsonCodec.readGeneric to read " + type + ".");
+    }
 }

@@ -57,16 +57,17 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
         }
     }
 
-    <T> T parse(KeyValue entry, Class<T> type) {
+    <T> T parse(KeyValue entry, JsonType<T> type) {
         return parse("'" + entry.key() + "'", entry.value(), type);
     }
 
-    <T> T parse(String subject, byte[] value, Class<T> type) {
+    @SuppressWarnings("unchecked")
+    <T> T parse(String subject, byte[] value, JsonType<T> as) {
         try {
-            return json.read(value, type);
+            return (T) (as.type instanceof Class<?> plain ? json.read(value, plain) : json.readGeneric(value, as.type));
         } catch (IOException failure) {
             throw new IllegalArgumentException(
-                    "The value of " + subject + " is not JSON for " + type.getName() + ".", failure);
+                    "The value of " + subject + " is not JSON for " + as.type.getTypeName() + ".", failure);
         }
     }
 

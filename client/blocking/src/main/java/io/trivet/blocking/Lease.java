@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A lock, permit or leadership that you hold. The client renews the lease until you close it, whatever your threads do.
+ * A lock, permit, leadership or owned key. The client renews the lease until you close it, whatever your threads do.
  *
  * <p>Your process can freeze right after any check. So write keys in Trivet with {@link
  * BlockingTransaction#ifHeld(Lease)}, and pass {@link #fencingNumber()} to any other resource that you protect.
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public final class Lease implements AutoCloseable {
     private final BlockingRuntime runtime;
     private final String name;
-    private final io.trivet.client.Lease lease;
+    final io.trivet.client.Lease lease;
 
     Lease(BlockingRuntime runtime, String name, io.trivet.client.Lease lease) {
         this.runtime = runtime;
@@ -67,7 +67,7 @@ public final class Lease implements AutoCloseable {
         try {
             release().join();
         } catch (TrivetException failure) {
-            BlockingRuntime.warn("The lock '" + name + "' may stay taken until its lease expires.", failure);
+            BlockingRuntime.warn("'" + name + "' may stay taken until its lease expires.", failure);
         }
     }
 

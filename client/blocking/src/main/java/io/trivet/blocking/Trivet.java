@@ -14,14 +14,18 @@ import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
+import io.trivet.client.impl.KeyUpdate;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A client of a Trivet cluster with plain, blocking methods. Create one, share it between threads, and close it at the
@@ -107,6 +111,16 @@ public final class Trivet implements AutoCloseable {
         return calls.putJson(key, value, options).await();
     }
 
+    /**
+     * Creates a key that the client keeps alive until you close it. An existing key fails the call's condition.
+     *
+     * @param lease from 1 s to one day; the key disappears within this time after a crash
+     */
+    public Lease putOwned(String key, String value, Duration lease) {
+        var creation = runtime.client().putOwned(key, value, lease);
+        return new Lease(runtime, key, runtime.open("put-owned", key, creation, io.trivet.client.Lease::release));
+    }
+
     /** Deletes a key, and returns whether it existed. */
     public boolean delete(String key) {
         return delete(key, new WriteOptions());
@@ -152,14 +166,61 @@ public final class Trivet implements AutoCloseable {
         return get(key).map(entry -> parseJson(entry, type));
     }
 
+    /** Reads a JSON value with its ETag. The result is empty if the key does not exist. */
+    public <T> Optional<JsonEntry<T>> getJsonEntry(String key, Class<T> type) {
+        return getJsonEntry(key, new JsonType<>(type));
+    }
+
+    /** Reads a value of a generic type with its ETag. */
+    public <T> Optional<JsonEntry<T>> getJsonEntry(String key, JsonType<T> type) {
+        return get(key).map(entry -> new JsonEntry<>(parseJson(entry, type), entry.etag()));
+    }
+
+    /**
+     * Stores and returns the function's result for a JSON value, and clears the key's expiry. Null deletes the key.
+     * The function runs again after a conflict, so it must have no side effects.
+     */
+    public <T> T update(String key, Class<T> type, Function<Optional<T>, T> change) {
+        return update(key, new JsonType<>(type), change);
+    }
+
+    /** Updates a value of a generic type. */
+    public <T> T update(String key, JsonType<T> type, Function<Optional<T>, T> change) {
+        return updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)).get(key);
+    }
+
+    /** Updates up to 128 keys at one moment. The function changes a map of those that exist. */
+    public <T> Map<String, T> updateAll(Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change) {
+        return updateAll(keys, new JsonType<>(type), change);
+    }
+
+    /** Updates several values of a generic type. */
+    public <T> Map<String, T> updateAll(Collection<String> keys, JsonType<T> type, Consumer<Map<String, T>> change) {
+        long now = System.nanoTime();
+        KeyUpdate<T> update =
+                new KeyUpdate<>(Set.copyOf(keys), entry -> parseJson(entry, type), calls::encode, change, now);
+        Optional<Map<String, T>> values;
+        do {
+            Map<String, KeyValue> read = getAll(keys);
+            values = runtime.start("update", "", client -> update.write(client, read))
+                    .await();
+        } while (values.isEmpty());
+        return values.get();
+    }
+
     /** Converts a value from a read, a list or a watch. Other content gives an {@link IllegalArgumentException}. */
     public <T> T parseJson(KeyValue entry, Class<T> type) {
+        return parseJson(entry, new JsonType<>(type));
+    }
+
+    /** Converts a value to a generic type. */
+    public <T> T parseJson(KeyValue entry, JsonType<T> type) {
         return calls.parse(entry, type);
     }
 
     /** Converts one of a key's {@link #versions}. Other content gives an {@link IllegalArgumentException}. */
     public <T> T parseJson(KeyVersions.Version version, Class<T> type) {
-        return calls.parse("the site " + version.site(), version.value(), type);
+        return calls.parse("the site " + version.site(), version.value(), new JsonType<>(type));
     }
 
     /** Returns the keys that start with the prefix, in byte order. The iterator reads each page when it needs it. */
@@ -244,7 +305,7 @@ public final class Trivet implements AutoCloseable {
         return runtime.await("cluster", "", runtime.client().admin().cluster()).getMap();
     }
 
-    /** Releases all locks within the timeout, and ends all calls, watches and views. */
+    /** Releases all locks and owned keys within the timeout, and ends all calls, watches and views. */
     @Override
     public void close() {
         runtime.close();

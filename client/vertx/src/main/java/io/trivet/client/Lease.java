@@ -6,7 +6,7 @@ import io.vertx.core.Handler;
 import java.util.UUID;
 
 /**
- * A lock, permit or leadership that you hold. The client renews the lease until you release it.
+ * A lock, permit, leadership or owned key that you hold. The client renews the lease until you release it.
  *
  * <p>Your process can freeze right after any check. So write keys in Trivet with {@link Transaction#ifHeld(Lease)},
  * and pass {@link #fencingNumber()} to any other resource that you protect.

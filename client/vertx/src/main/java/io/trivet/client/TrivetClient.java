@@ -14,6 +14,7 @@ import io.trivet.api.WatchOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.impl.ClusterClient;
+import io.trivet.client.impl.KeyUpdate;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -22,6 +23,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A client of a Trivet cluster. It sends each operation to the leader of its key, and retries at other nodes.
@@ -96,6 +99,29 @@ public interface TrivetClient {
 
     /** Stores a copy of the bytes. The default content type is {@code application/octet-stream}. */
     Future<WriteResult> put(String key, Buffer value, WriteOptions options);
+
+    /**
+     * Creates a key that the client keeps alive until you release it. An existing key fails the call's condition.
+     *
+     * @param lease from 1 s to one day; the key disappears within this time after a crash
+     */
+    default Future<Lease> putOwned(String key, String value, Duration lease) {
+        return putOwned(key, Buffer.buffer(value), "text/plain", lease);
+    }
+
+    /** Creates an owned key with any content. */
+    Future<Lease> putOwned(String key, Buffer value, String contentType, Duration lease);
+
+    /**
+     * Stores and returns the function's result for a JSON value, and clears the key's expiry. Null deletes the key.
+     * The function runs again after a conflict, so it must have no side effects.
+     */
+    default <T> Future<T> update(String key, Class<T> type, Function<Optional<T>, T> change) {
+        return updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)).map(values -> values.get(key));
+    }
+
+    /** Updates up to 128 keys at one moment. The function changes a map of those that exist. */
+    <T> Future<Map<String, T>> updateAll(Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change);
 
     /** Deletes a key, and returns whether it existed. */
     default Future<Boolean> delete(String key) {
@@ -198,8 +224,8 @@ public interface TrivetClient {
     TrivetAdmin admin();
 
     /**
-     * Releases all locks within the timeout, and closes all connections. Calls in progress fail with the type {@code
-     * closed}, as not done or unknown.
+     * Releases all locks and owned keys within the timeout, and closes all connections. Calls in progress fail with the
+     * type {@code closed}, as not done or unknown.
      */
     Future<Void> close();
 }

@@ -3,6 +3,7 @@ package io.trivet.spring;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trivet.blocking.JsonCodec;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -33,6 +34,11 @@ final class ApplicationJson {
                 public <T> T read(byte[] json, Class<T> type) throws IOException {
                     return checked(() -> mapper.readValue(json, type));
                 }
+
+                @Override
+                public Object readGeneric(byte[] json, Type type) throws IOException {
+                    return checked(() -> mapper.readValue(json, mapper.constructType(type)));
+                }
             };
         }
 
@@ -61,6 +67,11 @@ final class ApplicationJson {
                 @Override
                 public <T> T read(byte[] json, Class<T> type) throws IOException {
                     return mapper.readValue(json, type);
+                }
+
+                @Override
+                public Object readGeneric(byte[] json, Type type) throws IOException {
+                    return mapper.readValue(json, mapper.constructType(type));
                 }
             };
         }

@@ -15,8 +15,10 @@ import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
+import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,6 +77,58 @@ class BlockingClientIT {
         assertThrows(IllegalArgumentException.class, () -> trivet.getJson("a/1", Long.class));
         assertEquals(3, trivet.count("a/"));
         assertEquals(3, trivet.deletePrefix("a/"));
+    }
+
+    @Test
+    void anUpdateStartsAgainAfterAConflict() {
+        JsonType<List<Order>> orders = new JsonType<>() {};
+        Order first = new Order("Zoë", Instant.EPOCH);
+        Order second = new Order("Ann", Instant.EPOCH);
+        Thread caller = Thread.currentThread();
+        trivet.update("cart", orders, cart -> {
+            assertEquals(caller, Thread.currentThread());
+            if (cart.isEmpty()) {
+                trivet.putJson("cart", List.of(first));
+            }
+            return cart.map(old -> List.of(old.get(0), second)).orElse(List.of(second));
+        });
+        String etag = trivet.get("cart").orElseThrow().etag();
+        assertEquals(Optional.of(new JsonEntry<>(List.of(first, second), etag)), trivet.getJsonEntry("cart", orders));
+        trivet.update("cart", orders, cart -> null);
+        assertEquals(Optional.empty(), trivet.get("cart"));
+    }
+
+    @Test
+    void anUpdateChecksAllItsKeysButWritesOnlyTheChangedOnes() {
+        trivet.put("price", "1");
+        trivet.updateAll(List.of("price", "total"), Long.class, values -> {
+            if (values.get("price") == 1) {
+                trivet.put("price", " 2");
+            }
+            values.put("total", 10 * values.get("price"));
+        });
+        assertEquals(" 2", trivet.get("price").orElseThrow().text());
+        assertEquals(Optional.of(20L), trivet.getJson("total", Long.class));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> trivet.updateAll(List.of("price"), Long.class, values -> values.put("other", 1L)));
+    }
+
+    @Test
+    void concurrentUpdatesOfTheVertxClientLoseNothing(TrivetClient client) {
+        Future.all(Stream.generate(() -> client.update("n", Long.class, n -> n.orElse(0L) + 1))
+                        .limit(4)
+                        .toList())
+                .await();
+        assertEquals(Optional.of(4L), trivet.getJson("n", Long.class));
+    }
+
+    @Test
+    void anOwnedKeyGuardsWritesUntilItIsClosed() {
+        try (Lease lease = trivet.putOwned("web/1", "up", MINUTE)) {
+            trivet.transaction().ifHeld(lease).put("a", "1").commit();
+        }
+        assertEquals(Optional.empty(), trivet.get("web/1"));
     }
 
     @Test

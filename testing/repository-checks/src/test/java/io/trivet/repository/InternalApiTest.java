@@ -17,7 +17,7 @@ class InternalApiTest {
             "|",
             "\\b(io\\.vertx|io\\.netty|com\\.hazelcast|jdk)(\\.\\w+)*\\.(impl|internal)\\.",
             "(?<!com\\.)\\bsun\\.\\w",
-            "\\bjava\\.lang\\.reflect\\.",
+            "\\bjava\\.lang\\.reflect\\.(?!(Parameterized)?Type;)",
             "\\b(setAccessible|trySetAccessible|privateLookupIn)\\("));
 
     /** Each line has a class, and what it needs that no public API offers. */

@@ -99,8 +99,17 @@ final class BatchBuilder implements Batch {
         executed = true;
         long bytes = operations.stream().mapToLong(BatchOperation::bytes).sum();
         return dispatcher
-                .admit("batch", bytes, false, rounds::start, rounds::failRest)
+                .admit("batch", bytes, false, () -> rounds.start(false), rounds::failRest)
                 .map(finished -> failures());
+    }
+
+    int size() {
+        return operations.size();
+    }
+
+    /** Runs outside the limits on pending calls. Call this method only on the event loop. */
+    void executeAsRenewal(long deadline) {
+        new BatchRounds(dispatcher, operations, deadline, abortedBy).start(true);
     }
 
     private Map<Integer, TrivetException> failures() {

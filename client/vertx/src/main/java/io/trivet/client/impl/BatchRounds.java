@@ -27,6 +27,7 @@ final class BatchRounds {
     private final Map<String, ArrayDeque<BatchOperation<?>>> byKey = new LinkedHashMap<>();
     private final Promise<Void> finished = Promise.promise();
     private int failedRounds;
+    private boolean urgent;
 
     private record Answers(NodeResponse response, List<JsonObject> entries) {}
 
@@ -39,7 +40,8 @@ final class BatchRounds {
         }
     }
 
-    Future<Void> start() {
+    Future<Void> start(boolean asRenewal) {
+        urgent = asRenewal;
         sendRound(0);
         return finished.future();
     }
@@ -79,6 +81,8 @@ final class BatchRounds {
         request.body = JsonObject.of("operations", encoded).toBuffer();
         request.certainty = WriteCertainty.ofRepeatable();
         request.abortedBy = abortedBy;
+        request.urgent = urgent;
+        request.header("trivet-renewal", "urgent", urgent ? "true" : null);
         client.run(request, delayMillis, deadline).onComplete(answers -> {
             if (request.certainty.isInDoubt()) {
                 round.forEach(BatchOperation::addDoubt);

@@ -16,6 +16,7 @@ import io.trivet.client.Batch;
 import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
 import io.trivet.client.LeaderElection;
+import io.trivet.client.Lease;
 import io.trivet.client.Transaction;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
@@ -25,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,10 +35,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Implements {@link TrivetClient}. It reads all arguments on the caller's thread, so callers can reuse them. */
 public final class ClusterClient implements TrivetClient {
-    private final CallDispatcher dispatcher;
+    final CallDispatcher dispatcher;
     private final LockManager locks;
 
     /** Null if the calls cannot be cancelled. */
@@ -108,6 +114,20 @@ public final class ClusterClient implements TrivetClient {
     @Override
     public Future<WriteResult> put(String key, Buffer value, WriteOptions options) {
         return call("put", KeyRequests.put(key, value.copy(), null, options), options.getTimeout());
+    }
+
+    @Override
+    public Future<Lease> putOwned(String key, Buffer value, String contentType, Duration lease) {
+        return locks.putOwned(new LockSpec("", key, 1, lease, ""), value.copy(), contentType);
+    }
+
+    @Override
+    public <T> Future<Map<String, T>> updateAll(
+            Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change) {
+        Function<KeyValue, T> decoder = entry -> Json.decodeValue(entry.text(), type);
+        BiFunction<String, T, byte[]> encoder = (key, value) -> RequestUri.utf8(Json.encode(value));
+        KeyUpdate<T> update = new KeyUpdate<>(Set.copyOf(keys), decoder, encoder, change, System.nanoTime());
+        return dispatcher.forCaller(Future.future(result -> update.run(this, result)));
     }
 
     @Override

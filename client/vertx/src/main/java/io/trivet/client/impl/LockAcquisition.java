@@ -59,9 +59,7 @@ final class LockAcquisition implements LockRequest {
         if (answer.succeeded()) {
             RenewedLease granted = new RenewedLease(dispatcher, spec, leaseId, answer.result());
             if (granted.start(call.sentAt)) {
-                lease = granted;
-                lease.released().onComplete(ended);
-                result.complete(lease);
+                hold(granted);
                 return;
             }
         }
@@ -82,6 +80,12 @@ final class LockAcquisition implements LockRequest {
                     problem.detail());
         }
         ask(timedOut ? 0 : ResponseTimes.backoffMillis(failures), LockRequests.maxWaitMillis(dispatcher.options()));
+    }
+
+    void hold(RenewedLease granted) {
+        lease = granted;
+        lease.released().onComplete(ended);
+        result.complete(lease);
     }
 
     /** Even after a call with an unknown outcome, the caller certainly has no lease. */

@@ -1,24 +1,26 @@
 package io.trivet.client.impl;
 
+import io.trivet.client.Lease;
 import io.trivet.client.LockRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Tracks the lock requests of one client, so that closing the client releases them. */
+/** Tracks the lock requests and owned keys of one client, so that closing the client releases them. */
 final class LockManager {
-
     private final CallDispatcher dispatcher;
+    private final OwnedKeys ownedKeys;
     // The monitor guards these two fields.
     private final Set<LockAcquisition> requests = new HashSet<>();
     private boolean closed;
 
     LockManager(CallDispatcher dispatcher) {
-
         this.dispatcher = dispatcher;
+        this.ownedKeys = new OwnedKeys(dispatcher);
         // If Vert.x closes the client, the connections close at the same time. The leases then have to expire.
         dispatcher.onClose(() -> stopAdmitting().forEach(request -> request.abort(Problem.closed())));
     }
@@ -42,6 +44,24 @@ final class LockManager {
             dispatcher.context().runOnContext(now -> request.start(crowded));
         }
         return request;
+    }
+
+    Future<Lease> putOwned(LockSpec spec, Buffer value, String contentType) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : dispatcher.forCaller(
+                        ownedKeys.create(spec, value, contentType).map(lease -> track(spec, lease)));
+    }
+
+    private synchronized Lease track(LockSpec spec, RenewedLease lease) {
+        LockAcquisition request = new LockAcquisition(dispatcher, spec, 0);
+        request.hold(lease);
+        requests.add(request);
+        request.ended().onComplete(ended -> forget(request));
+        if (closed) {
+            request.abort(Problem.closed());
+        }
+        return lease;
     }
 
     private synchronized void forget(LockAcquisition request) {

@@ -4,14 +4,13 @@ import io.trivet.api.LockOptions;
 import java.time.Duration;
 import java.util.Objects;
 
-/** The checked settings of a lock. */
+/** The checked settings of a lock. An owned key is a name without a prefix. */
 record LockSpec(String prefix, String name, int permits, Duration lease, String owner) {
     private static final int MAX_PERMITS = 1_000;
     private static final int MAX_OWNER_LENGTH = 512;
     private static final int MAX_KEY_BYTES = 1_024;
 
     LockSpec {
-        checkPrefix(prefix);
         OptionsCheck.require(!name.isEmpty(), "name", "must not be empty");
         OptionsCheck.require(RequestUri.utf8(prefix + name).length <= MAX_KEY_BYTES, "name", "is too long for a key");
         OptionsCheck.require(permits >= 1 && permits <= MAX_PERMITS, "permits", "must be between 1 and 1,000");
@@ -25,6 +24,7 @@ record LockSpec(String prefix, String name, int permits, Duration lease, String 
     }
 
     static LockSpec of(String name, int permits, LockOptions options) {
+        checkPrefix(options.getPrefix());
         return new LockSpec(
                 options.getPrefix(),
                 Objects.requireNonNull(name, "name"),

@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Renews a lease, and gives it up before the cluster can expire it. Any thread may call the
  * public methods. The others belong to the client's event loop.
  */
-final class RenewedLease implements Lease {
+sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
     private static final long RETRY_MILLIS = 100;
 
     private final CallDispatcher dispatcher;
     private final LockSpec spec;
     private final UUID id;
     private final Grant grant;
-    private final Duration length;
+    final Duration length;
     private final Promise<String> lost = Promise.promise();
     private final Promise<Void> released = Promise.promise();
     private final AtomicBoolean releasing = new AtomicBoolean();
@@ -57,7 +57,7 @@ final class RenewedLease implements Lease {
     }
 
     /** Counts from sending, because the cluster may have started the lease at any moment since then. */
-    private synchronized void extend(long sentAt) {
+    synchronized void extend(long sentAt) {
         if (isHeld()) {
             heldUntil = heldUntil(sentAt);
             cancelTimers();
@@ -68,9 +68,12 @@ final class RenewedLease implements Lease {
     }
 
     private void renew() {
-        if (!isHeld()) {
-            return;
+        if (isHeld()) {
+            requestRenewal();
         }
+    }
+
+    void requestRenewal() {
         NodeRequest<Grant> request = LockRequests.renew(spec, id);
         dispatcher.run(request, 0, dispatcher.deadline(null)).onComplete(renewed -> {
             // A delayed copy of the first request can acquire the lock again, after others have held it.
@@ -78,15 +81,22 @@ final class RenewedLease implements Lease {
                 extend(request.sentAt);
             } else if (renewed.succeeded() || request.failure.type().equals("no-such-lease")) {
                 lose("it has expired, or somebody else has released it.");
-            } else if (isHeld()) {
-                lastFailure = " The last renewal failed: " + request.failure.detail();
-                // After its home has moved, a lease holds until it expires, but this site cannot renew it.
-                if (!request.failure.requiresHome()) {
-                    renewalTimer =
-                            runAt(ResponseTimes.now() + Math.max(RETRY_MILLIS, length.toMillis() / 50), this::renew);
-                }
+            } else {
+                onRenewalFailed(request.failure);
             }
         });
+    }
+
+    void onRenewalFailed(Problem problem) {
+        lastFailure = " The last renewal failed: " + problem.detail();
+        // After its home has moved, a lease holds until it expires, but this site cannot renew it.
+        if (isHeld() && !problem.requiresHome()) {
+            renewalTimer = runAt(ResponseTimes.now() + Math.max(RETRY_MILLIS, length.toMillis() / 50), this::renew);
+        }
+    }
+
+    Future<Void> requestRelease() {
+        return dispatcher.run(LockRequests.release(spec, id), 0, dispatcher.deadline(null));
     }
 
     private long runAt(long time, Runnable task) {
@@ -108,7 +118,7 @@ final class RenewedLease implements Lease {
     }
 
     /** Tells the holder, and then releases the lock. If the release fails, the lease expires. */
-    private void lose(String reason) {
+    void lose(String reason) {
         if (reportLoss(reason)) {
             sendRelease();
         }
@@ -145,7 +155,7 @@ final class RenewedLease implements Lease {
         if (releasing.compareAndSet(false, true)) {
             dispatcher.context().emit(now -> {
                 cancelTimers();
-                Future<Void> sent = dispatcher.run(LockRequests.release(spec, id), 0, dispatcher.deadline(null));
+                Future<Void> sent = requestRelease();
                 (lost.future().isComplete() ? sent.otherwiseEmpty() : sent).onComplete(released);
             });
         }

@@ -2,6 +2,7 @@ package io.trivet.client.impl;
 
 import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
+import io.trivet.client.Lease;
 import io.trivet.client.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -19,6 +20,13 @@ final class TransactionBuilder implements Transaction {
 
     TransactionBuilder(ClusterClient client) {
         this.client = client;
+    }
+
+    @Override
+    public Transaction ifHeld(Lease lease) {
+        return lease instanceof OwnedKeys.KeyLease owned
+                ? ifMatch(lease.key(), owned.ifUnchanged.getIfMatch())
+                : Transaction.super.ifHeld(lease);
     }
 
     /** The server joins prefix and name again. Splitting at the first slash never leaves the name empty. */

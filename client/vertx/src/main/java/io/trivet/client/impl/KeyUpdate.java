@@ -1,0 +1,67 @@
+package io.trivet.client.impl;
+
+import io.trivet.api.ConditionFailedException;
+import io.trivet.api.KeyValue;
+import io.trivet.api.WriteOptions;
+import io.trivet.client.Transaction;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Reads, changes and writes keys. The blocking client repeats {@link #write} itself, on its caller's thread. */
+public record KeyUpdate<T>(
+        Set<String> keys,
+        Function<KeyValue, T> decoder,
+        BiFunction<String, T, byte[]> encoder,
+        Consumer<Map<String, T>> change,
+        long startNanos) {
+    /** Turns the function for one key into a change of a map. */
+    public static <T> Consumer<Map<String, T>> ofOne(String key, Function<Optional<T>, T> change) {
+        return values -> values.compute(key, (same, value) -> change.apply(Optional.ofNullable(value)));
+    }
+
+    /** Takes a promise, because a long chain of composed retries would overflow the stack. */
+    void run(ClusterClient client, Promise<Map<String, T>> result) {
+        client.getAll(keys)
+                .compose(read -> write(client, read))
+                .onComplete(
+                        values -> values.ifPresentOrElse(result::complete, () -> run(client, result)), result::fail);
+    }
+
+    /** Calls the function at once, and writes its changes. The result is empty if the update must be repeated. */
+    public Future<Optional<Map<String, T>>> write(ClusterClient client, Map<String, KeyValue> read) {
+        Transaction transaction = client.transaction();
+        Map<String, T> values = new HashMap<>();
+        Map<String, byte[]> before = new HashMap<>();
+        keys.stream().filter(key -> !read.containsKey(key)).forEach(transaction::ifAbsent);
+        read.forEach((key, entry) -> {
+            transaction.ifMatch(key, entry.etag());
+            values.put(key, decoder.apply(entry));
+            // The stored bytes may have another layout, or fields that the type lacks.
+            before.put(key, encoder.apply(key, values.get(key)));
+        });
+        change.accept(values);
+        OptionsCheck.require(keys.containsAll(values.keySet()), "keys", "lacks a key that the function has added");
+        read.keySet().stream().filter(key -> !values.containsKey(key)).forEach(transaction::delete);
+        values.forEach((key, value) -> {
+            byte[] json = encoder.apply(key, value);
+            if (!Arrays.equals(json, before.get(key))) {
+                transaction.put(key, Buffer.buffer(json), new WriteOptions().setContentType("application/json"));
+            }
+        });
+        return transaction.commit().map(Optional.of(values)).recover(failure -> {
+            Duration left = client.dispatcher.options().getTimeout().minusNanos(System.nanoTime() - startNanos);
+            boolean again = failure instanceof ConditionFailedException && !left.isNegative();
+            return again ? Future.succeededFuture(Optional.empty()) : Future.failedFuture(failure);
+        });
+    }
+}

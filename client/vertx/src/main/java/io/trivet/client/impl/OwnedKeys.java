@@ -1,0 +1,91 @@
+package io.trivet.client.impl;
+
+import io.trivet.api.ConditionFailedException;
+import io.trivet.api.TrivetException;
+import io.trivet.api.WriteOptions;
+import io.trivet.api.WriteResult;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Creates owned keys, and renews and deletes them in urgent batches. Its state belongs to the client's event loop. */
+final class OwnedKeys {
+    /** A node lets no larger batch pass its queue. */
+    private static final int MAX_OPERATIONS = 16;
+
+    private final CallDispatcher dispatcher;
+    private final Map<Duration, BatchBuilder> openByLease = new HashMap<>();
+
+    OwnedKeys(CallDispatcher dispatcher) {
+        this.dispatcher = dispatcher;
+    }
+
+    /** The condition also makes a node refuse a key that linked sites share without a home. */
+    Future<RenewedLease> create(LockSpec spec, Buffer value, String contentType) {
+        WriteOptions options = new WriteOptions().setTtl(spec.lease()).setIfAbsent();
+        NodeRequest<WriteResult> put = KeyRequests.put(spec.key(), value, contentType, options);
+        // The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
+        long startedAt = ResponseTimes.now();
+        return dispatcher
+                .context()
+                .succeededFuture()
+                .compose(now -> dispatcher.call("put-owned", put, null))
+                .map(created -> {
+                    KeyLease lease = new KeyLease(spec, UUID.fromString(put.certainty.key(dispatcher.keys())), created);
+                    lease.extend(startedAt);
+                    return lease;
+                });
+    }
+
+    /** Every request requires the owner's ETag, so not even a late request can harm a successor. */
+    final class KeyLease extends RenewedLease {
+        final WriteOptions ifUnchanged;
+
+        KeyLease(LockSpec spec, UUID id, WriteResult created) {
+            super(OwnedKeys.this.dispatcher, spec, id, new LockRequests.Grant(created.fencingNumber(), 0, 0));
+            ifUnchanged = new WriteOptions().setIfMatch(created.etag());
+        }
+
+        @Override
+        void requestRenewal() {
+            long startedAt = ResponseTimes.now();
+            Future<?> touch = sendWithin(length.toMillis() / 20, batch -> batch.touch(key(), length, ifUnchanged));
+            touch.onSuccess(touched -> extend(startedAt)).onFailure(cause -> {
+                if (cause instanceof ConditionFailedException) {
+                    lose("the key has expired, or somebody has written or deleted it.");
+                } else {
+                    onRenewalFailed(Problem.local(((TrivetException) cause).type(), cause.getMessage()));
+                }
+            });
+        }
+
+        @Override
+        Future<Void> requestRelease() {
+            Future<Void> sent =
+                    sendWithin(1, batch -> batch.delete(key(), ifUnchanged)).mapEmpty();
+            return sent.recover(cause -> cause instanceof ConditionFailedException ? Future.succeededFuture() : sent);
+        }
+
+        private Future<?> sendWithin(long millis, Function<BatchBuilder, Future<?>> operation) {
+            BatchBuilder batch = openByLease.computeIfAbsent(length, first -> new BatchBuilder(dispatcher, null));
+            Future<?> result = operation.apply(batch);
+            if (batch.size() == MAX_OPERATIONS || dispatcher.isClosed()) {
+                send(batch);
+            } else {
+                dispatcher.context().setTimer(millis, fired -> send(batch));
+            }
+            return result;
+        }
+
+        /** The deadline is early, because one key without a quorum delays the answer for all others. */
+        private void send(BatchBuilder batch) {
+            if (openByLease.remove(length, batch)) {
+                batch.executeAsRenewal(Math.min(dispatcher.deadline(null), dispatcher.deadline(length.dividedBy(2))));
+            }
+        }
+    }
+}
