@@ -4,6 +4,7 @@ import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
+import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.vertx.core.Future;
@@ -15,8 +16,16 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,6 +36,15 @@ final class KeyCommands {
     /** A shell removes the quotes of an ETag that was pasted. */
     static String quoted(String etag) {
         return etag != null && etag.matches("[\\w-]+") ? '"' + etag + '"' : etag;
+    }
+
+    /** Gives an option all further arguments, even those that look like options. */
+    static final class RemainingArguments implements IParameterConsumer {
+        @Override
+        public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {
+            Stream<String> rest = Stream.generate(arguments::pop).limit(arguments.size());
+            option.setValue(rest.dropWhile("--"::equals).toList());
+        }
     }
 
     abstract static class OnKey extends ClientCommand {
@@ -56,9 +74,9 @@ final class KeyCommands {
         }
 
         /** The server's message about a failed condition names HTTP headers, and covers all conditions at once. */
-        <T> T await(Future<T> write) {
+        <T> T await(Supplier<T> write) {
             try {
-                return write.await();
+                return write.get();
             } catch (ConditionFailedException failure) {
                 String state = failure.currentEtag()
                         .map(etag -> ifMatch == null ? "already exists" : "has another ETag: " + etag)
@@ -128,6 +146,7 @@ final class KeyCommands {
                 "  trivet put greeting hello",
                 "  trivet put logo --file logo.png --content-type image/png",
                 "  date | trivet put started --ttl 1h --if-absent",
+                "  trivet put services/web/$HOSTNAME 10.0.0.7:80 --while ./server --port 80",
                 "  trivet put flags -- --verbose"
             })
     static final class Put extends Write {
@@ -163,6 +182,13 @@ final class KeyCommands {
                 description = "Default: text/plain for an argument, otherwise application/octet-stream.")
         private String contentType;
 
+        @Option(
+                names = "--while",
+                paramLabel = "COMMAND...",
+                parameterConsumer = RemainingArguments.class,
+                description = "Keeps a new key alive while the command runs. Must come last. Default TTL: 15s.")
+        private List<String> command;
+
         @Override
         int run() {
             WriteOptions options =
@@ -173,9 +199,30 @@ final class KeyCommands {
             if (ifAbsent && options.getIfMatch() != null) {
                 throw CliFailure.usage("Give either --if-absent or --if-match, not both.");
             }
-            WriteResult result =
-                    await(value == null ? client.put(key, readValue(), options) : client.put(key, value, options));
+            if (command != null) {
+                return runWhileOwned(options);
+            }
+            Future<WriteResult> put =
+                    value == null ? client.put(key, readValue(), options) : client.put(key, value, options);
+            WriteResult result = await(put::await);
             return done(EntryFormat.json(key, result), (result.created() ? "Created '" : "Replaced '") + key + "'.");
+        }
+
+        private int runWhileOwned(WriteOptions options) {
+            if (command.isEmpty() || options.getIfMatch() != null || options.getIdempotencyKey() != null) {
+                throw CliFailure.usage("--while needs a command, and takes neither --if-match nor --idempotency-key.");
+            }
+            Buffer bytes = value == null ? readValue() : Buffer.buffer(value);
+            String type = contentType == null && value != null ? "text/plain" : contentType;
+            Duration lease = ttl == null ? Duration.ofSeconds(15) : ttl;
+            SupervisedCommand child = new SupervisedCommand(streams, command, lease.dividedBy(10));
+            try {
+                return await(() -> child.runWith(client.putOwned(key, bytes, type, lease), owned -> Map.of()));
+            } catch (IllegalArgumentException invalid) {
+                throw new IllegalArgumentException(invalid.getMessage().replace("'lease'", "--ttl"), invalid);
+            } catch (OutcomeUnknownException unknown) {
+                throw new CliFailure(CliFailure.UNKNOWN, unknown.getMessage() + " The command was not started.");
+            }
         }
 
         private Buffer readValue() {
@@ -241,7 +288,7 @@ final class KeyCommands {
             if (dryRun) {
                 throw CliFailure.usage("--dry-run needs --prefix.");
             }
-            if (!await(client.delete(key, options()))) {
+            if (!await(client.delete(key, options())::await)) {
                 throw notFound();
             }
             return done(JsonObject.of("key", key, "deleted", true), "Deleted '" + key + "'.");
@@ -278,7 +325,7 @@ final class KeyCommands {
         @Override
         int run() {
             WriteOptions options = options().setTtl(ttl).setMax(max);
-            long sum = await(client.increment(key, amount, min == null ? options : options.setMin(min)));
+            long sum = await(client.increment(key, amount, min == null ? options : options.setMin(min))::await);
             if (shared.json()) {
                 streams.printJson(JsonObject.of("key", key, "value", sum));
             } else {

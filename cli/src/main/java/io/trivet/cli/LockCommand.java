@@ -1,15 +1,13 @@
 package io.trivet.cli;
 
 import io.trivet.api.LockOptions;
-import io.trivet.api.TrivetException;
 import io.trivet.client.Lease;
 import io.trivet.client.TrivetLock;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,9 +28,6 @@ import picocli.CommandLine.Spec;
             "  trivet lock nightly --wait 0 -- sh -c 'echo $TRIVET_FENCING_NUMBER'"
         })
 final class LockCommand extends ClientCommand {
-    private final CompletableFuture<Integer> interrupted = new CompletableFuture<>();
-    private SupervisedCommand child;
-
     @Spec
     private CommandSpec spec;
 
@@ -95,20 +90,15 @@ final class LockCommand extends ClientCommand {
                 name,
                 permits,
                 new LockOptions().setLease(leaseLength).setPrefix(prefix).setOwner(owner));
-        ProcessSignal.handleAll(this::onSignal);
+        SupervisedCommand child = new SupervisedCommand(streams, command, killAfter);
         Future<Lease> acquired = wait == null ? acquireWithoutLimit(lock) : lock.acquire(wait);
-        CompletableFuture.anyOf(
-                        interrupted,
-                        acquired.otherwiseEmpty().toCompletionStage().toCompletableFuture())
-                .join();
-        synchronized (this) {
-            if (interrupted.isDone()) {
-                // Closing the client leaves the lock's queue.
-                return interrupted.join();
-            }
-            child = new SupervisedCommand(command, acquired.await());
-        }
-        return supervise(acquired.result());
+        return child.runWith(
+                acquired,
+                lease -> Map.of(
+                        "TRIVET_FENCING_NUMBER",
+                        Long.toString(lease.fencingNumber()),
+                        "TRIVET_LEASE",
+                        lease.key() + ":" + lease.id() + ":" + lease.fencingNumber()));
     }
 
     /** The first attempt has a timeout, so that a wrong URL does not look like a busy lock. */
@@ -120,44 +110,5 @@ final class LockCommand extends ClientCommand {
             vertx.executeBlocking(Executors.callable(() -> streams.tellPerson("Waiting for the lock '" + name + "'.")));
             return lock.request().lease();
         });
-    }
-
-    private synchronized void onSignal(ProcessSignal signal) {
-        if (child == null) {
-            interrupted.complete(signal.exitCode());
-        } else if (!signal.name().equals("INT") || !streams.inputIsTerminal()) {
-            // A terminal sends Ctrl-C to the command too, and many programs skip their cleanup at a second INT.
-            child.send(signal);
-        }
-    }
-
-    private int supervise(Lease lease) {
-        CompletableFuture<String> lost = new CompletableFuture<>();
-        lease.onLost(lost::complete);
-        CompletableFuture<Integer> exit = child.exitCode();
-        CompletableFuture.anyOf(exit, lost).join();
-        boolean held = lease.isHeld();
-        List<ProcessHandle> survivors = child.stop(killAfter);
-        if (!held) {
-            String outcome = survivors.isEmpty()
-                    ? "The command has ended, and its work may be incomplete."
-                    : describe(survivors);
-            throw new CliFailure(CliFailure.LOCK_LOST, lost.getNow("The lock is lost.") + " " + outcome);
-        }
-        if (!survivors.isEmpty()) {
-            streams.tell(describe(survivors));
-        }
-        try {
-            lease.release().await();
-        } catch (TrivetException failure) {
-            streams.tell("The lock may stay taken until its lease expires. " + failure.getMessage());
-        }
-        return exit.join();
-    }
-
-    private static String describe(List<ProcessHandle> survivors) {
-        String ids = survivors.stream().map(process -> "" + process.pid()).collect(Collectors.joining(" "));
-        return "These processes of the command could not be stopped, and still run without the lock: " + ids
-                + ". They may belong to another user. Stop them yourself.";
     }
 }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "  trivet put --help",
             "%nExit codes:",
             "  0 done           3 not found          6 outcome unknown",
-            "  1 local failure  4 condition failed   7 lock lost",
+            "  1 local failure  4 condition failed   7 lease lost",
             "  2 wrong usage    5 not done           8 cluster not ready",
             "  9 done, but 'txn' has lost the values of its gets"
         })
@@ -51,6 +51,8 @@ public final class TrivetCli {
         commands.put("txn", TransactionCommand::new);
         commands.put("list", ListKeysCommand::new);
         commands.put("count", CountKeysCommand::new);
+        commands.put("export", ExportCommand::new);
+        commands.put("import", ExportCommand.Import::new);
         commands.put("watch", WatchKeysCommand::new);
         commands.put("lock", LockCommand::new);
         commands.put("locks", ListLocksCommand::new);

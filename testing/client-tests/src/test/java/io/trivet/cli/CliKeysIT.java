@@ -11,6 +11,7 @@ import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -70,6 +71,43 @@ class CliKeysIT {
         trivet("put a 7 --if-match " + etag.replace("\"", "")).exits(0);
         assertTrue(trivet("delete a --if-match " + etag).exits(4).err().contains("has another ETag"));
         assertEquals("2\n", trivet("increment a -5").out());
+    }
+
+    @Test
+    void aMinimumStopsAWholeTransfer() {
+        trivet("put ann 30").exits(0);
+        String transfer = "txn increment ann -20 min 0 increment bob 20";
+        trivet(transfer).exits(0);
+        trivet(transfer).exits(4);
+        trivet("increment ann -11 --min 0").exits(4);
+        assertEquals("ann\t10\nbob\t20\n", trivet("txn get ann get bob").out());
+    }
+
+    private CliRun importing(String text, String options) {
+        return CliRun.of(url, "", text.getBytes(StandardCharsets.UTF_8), "--timeout 30s import to/" + options);
+    }
+
+    @Test
+    void exportsAndImportsAPrefix() {
+        CliRun.of(url, "", new byte[] {-1, -2}, "--timeout 30s put from/b --content-type image/png")
+                .exits(0);
+        trivet("txn put from/a grün\n put from/brief 1 ttl 1h put to/a 1 put to/c 2 put to/brief 3 ttl 1h")
+                .exits(0);
+        String export = trivet("export from/").out();
+        assertEquals("""
+                - {"key":"a","type":"text/plain","text":"1"}
+                + {"key":"a","type":"text/plain","text":"grün\\n"}
+                + {"key":"b","type":"image/png","base64":"//4="}
+                - {"key":"c","type":"text/plain","text":"2"}
+                """, importing(export, " --delete --dry-run").out());
+        for (String wrong :
+                List.of("", export.replace("]", ""), export.replace("\"b\"", "\"a\""), export.replace("//4=", "?"))) {
+            importing(wrong, " --delete").exits(2);
+        }
+        assertEquals(2, importing(export, " -o json").json().getInteger("changed"));
+        assertEquals(1, importing(export, " -o json --delete").json().getInteger("changed"));
+        assertEquals(export, trivet("export to/").out());
+        assertEquals("3", trivet("get to/brief").out());
     }
 
     @Test

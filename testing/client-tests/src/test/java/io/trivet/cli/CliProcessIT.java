@@ -113,6 +113,16 @@ class CliProcessIT {
     }
 
     @Test
+    void aKeyExistsWhileItsCommandRuns(TrivetClient client) throws Exception {
+        BufferedReader out = start("put web up --ttl 1h --while sh -c 'echo $0; read code; exit $code' --help");
+        assertEquals("--help", out.readLine());
+        assertEquals("up", client.get("web").await().orElseThrow().text());
+        process.outputWriter().append("42\n").flush();
+        assertEquals(42, process.waitFor());
+        assertTrue(client.get("web").await().isEmpty());
+    }
+
+    @Test
     void aLostLockStopsDescendantsThatIgnoreTerm(TrivetCluster cluster) throws Exception {
         BufferedReader out = start("lock a --lease 6s -- sh -c '(trap \"\" TERM; echo started; sleep 300) & wait'");
         assertEquals("started", out.readLine());
@@ -134,7 +144,7 @@ class CliProcessIT {
         try {
             cluster.clear();
             String message = out.readLine();
-            assertTrue(message.contains("still run without the lock: " + survivor.pid() + "."), message);
+            assertTrue(message.contains("still run without the lease: " + survivor.pid() + "."), message);
         } finally {
             survivor.destroyForcibly();
         }

@@ -1,0 +1,131 @@
+package io.trivet.cli;
+
+import io.trivet.api.ListOptions;
+import io.trivet.api.WriteOptions;
+import io.trivet.client.Batch;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints a JSON array with one key on each line. The brackets let an import notice an empty or truncated file. */
+@Command(description = "Prints a prefix as sorted text for git.", footer = "  trivet export app/ > app.json")
+class ExportCommand extends ClientCommand {
+    private static final int MAX_CHARACTERS = 8 << 20;
+
+    @Parameters(paramLabel = "PREFIX", description = "The start of the keys. The text omits it.")
+    String prefix;
+
+    private long characters;
+
+    @Override
+    int run() {
+        streams.printUnescaped("[\n" + String.join(",\n", readEntries().values()) + "\n]");
+        return 0;
+    }
+
+    /** Leaves out the keys that expire, because a copy of a lock or an owned key would have no owner. */
+    Map<String, String> readEntries() {
+        Map<String, String> entries = new LinkedHashMap<>();
+        long listed = ListKeysCommand.forEachKey(client, prefix, new ListOptions(), Long.MAX_VALUE, entry -> {
+            if (entry.expiresAt().isEmpty()) {
+                String key = entry.key().substring(prefix.length());
+                entries.put(key, format(key, entry.contentType(), entry.value()));
+                characters += entries.get(key).length();
+            }
+            if (characters > MAX_CHARACTERS) {
+                throw CliFailure.usage("The prefix exceeds 8 MiB as text. Nothing was changed. Use 'trivet backup'.");
+            }
+        });
+        if (listed > entries.size()) {
+            streams.tell("Keys that were left out because they expire: " + (listed - entries.size()) + ".");
+        }
+        return entries;
+    }
+
+    static String format(String key, String type, byte[] value) {
+        JsonObject entry = JsonObject.of("key", key, "type", type).mergeIn(EntryFormat.json(value));
+        return PrintableText.line(entry.encode());
+    }
+
+    /** Compares its input with an export of the same prefix, and writes the differences. */
+    @Command(description = "Stores an export from standard input.", footer = "  trivet import app/ < app.json")
+    static final class Import extends ExportCommand {
+        private static final int KEYS_PER_TIMEOUT = 500;
+        private static final String BASE64 = "[A-Za-z0-9+/]*={0,2}";
+
+        @Option(names = "--delete", description = "Also deletes the keys that the text lacks, unless they expire.")
+        private boolean delete;
+
+        @Option(names = "--dry-run", description = "Only prints the stored (-) and the new (+) entries that differ.")
+        private boolean dryRun;
+
+        private final Set<String> seen = new HashSet<>();
+        private final List<String> changes = new ArrayList<>();
+
+        @Override
+        int run() {
+            JsonArray input = readInput();
+            Map<String, String> stored = readEntries();
+            Batch batch = client.batch();
+            input.forEach(entry -> putIfChanged(entry, stored, batch));
+            stored.forEach((key, old) -> {
+                if (delete && !seen.contains(key)) {
+                    batch.delete(prefix + key);
+                    changes.add("- " + old);
+                }
+            });
+            if (dryRun) {
+                changes.forEach(streams::printUnescaped);
+                return 0;
+            }
+            Duration timeout = options.getTimeout().multipliedBy(1 + changes.size() / KEYS_PER_TIMEOUT);
+            batch.execute(timeout).await().values().stream().findFirst().ifPresent(failure -> {
+                String outcome = "The import is incomplete, and you can repeat it. The first failed write: ";
+                throw new CliFailure(CliFailure.UNKNOWN, outcome + failure.getMessage());
+            });
+            return done(JsonObject.of("changed", changes.size()), "Changed keys: " + changes.size() + ".");
+        }
+
+        private JsonArray readInput() {
+            try {
+                return new JsonArray(Buffer.buffer(streams.input().readNBytes(3 * MAX_CHARACTERS)));
+            } catch (IOException | DecodeException failure) {
+                throw CliFailure.usage("The input is not a whole export. Nothing was changed. " + failure.getMessage());
+            }
+        }
+
+        private void putIfChanged(Object entry, Map<String, String> stored, Batch batch) {
+            if (!(entry instanceof JsonObject json
+                    && json.size() == 3
+                    && json.getValue("key") instanceof String key
+                    && json.getValue("type") instanceof String type
+                    && json.getValue("text", json.getValue("base64")) instanceof String content
+                    && (json.containsKey("text") || content.length() % 4 == 0 && content.matches(BASE64))
+                    && seen.add(key))) {
+                throw CliFailure.usage("Entry " + (seen.size() + 1) + " is invalid. Nothing was changed. Give it three"
+                        + " strings: a unique 'key', a 'type', and either 'text' or valid 'base64'.");
+            }
+            byte[] value = json.containsKey("text")
+                    ? Buffer.buffer(content).getBytes()
+                    : Base64.getDecoder().decode(content);
+            String wanted = format(key, type, value);
+            if (!wanted.equals(stored.get(key))) {
+                batch.put(prefix + key, Buffer.buffer(value), new WriteOptions().setContentType(type));
+                changes.add((stored.containsKey(key) ? "- " + stored.get(key) + "\n" : "") + "+ " + wanted);
+            }
+        }
+    }
+}
