@@ -26,7 +26,8 @@ public final class BlockingTransaction {
 
     /** Requires that the lease still holds its lock. The cluster checks this, so a frozen holder cannot write. */
     public BlockingTransaction ifHeld(Lease lease) {
-        return ifHeld(lease.key(), lease.id(), lease.fencingNumber());
+        transaction.ifHeld(lease.lease);
+        return this;
     }
 
     /** Requires that a lease of any process holds its lock. {@link Lease} has the three values. */
@@ -112,7 +113,7 @@ public final class BlockingTransaction {
         return increment(key, delta, new WriteOptions());
     }
 
-    /** Adds an increment with the options {@code ttl} and {@code max}. A sum above the limit fails the transaction. */
+    /** Adds an increment with {@code ttl}, {@code min} or {@code max}. A sum beyond a limit fails the transaction. */
     public BlockingTransaction increment(String key, long delta, WriteOptions options) {
         transaction.increment(key, delta, options);
         return this;
