@@ -67,10 +67,10 @@ public final class HttpDispatcher {
         boolean renewsKeys = request.headers().contains(RENEWAL_HEADER)
                 && route.path().toString().equals("/v1/batch")
                 && request.body().length <= MAX_RENEWAL_BYTES;
-        Work.Kind kind = renewsKeys || request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
+        Work.Kind kind = request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
         return queue.run(
                 request.caller(),
-                new Work(kind, 1, 0, request.body().length),
+                new Work(renewsKeys ? Work.Kind.RENEWAL_BATCH : kind, 1, 0, request.body().length),
                 timeoutMillis.applyAsLong(request),
                 turn -> request.caller()
                         .takeTurn(turn)

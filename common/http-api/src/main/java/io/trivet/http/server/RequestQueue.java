@@ -25,6 +25,9 @@ public final class RequestQueue {
     /** Renewals of leases may run beyond the limit, so that other load does not cost a client its locks. */
     static final int RESERVED_FOR_RENEWALS = 64;
 
+    /** Batches of renewals are heavier. They have their own places, so that they cannot take those of the locks. */
+    static final int RESERVED_FOR_BATCHES = 8;
+
     /** An estimate for the objects of a waiting request. */
     static final int BYTES_PER_REQUEST = 2 << 10;
 
@@ -69,6 +72,7 @@ public final class RequestQueue {
     private int waiting;
     private int running;
     private int renewals;
+    private int renewalBatches;
     private boolean wakeScheduled;
 
     /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
@@ -84,6 +88,7 @@ public final class RequestQueue {
         public enum Kind {
             ORDINARY,
             RENEWAL,
+            RENEWAL_BATCH,
             PAGE,
             /** The limit on watchers bounds these reads, so they need no place. */
             LONG_POLL
@@ -208,6 +213,10 @@ public final class RequestQueue {
         if (work.kind == Work.Kind.RENEWAL && renewals < RESERVED_FOR_RENEWALS) {
             renewals++;
             return Future.succeededFuture(turn).compose(call).andThen(done -> renewals--);
+        }
+        if (work.kind == Work.Kind.RENEWAL_BATCH && renewalBatches < RESERVED_FOR_BATCHES) {
+            renewalBatches++;
+            return Future.succeededFuture(turn).compose(call).andThen(done -> renewalBatches--);
         }
         return waiting == 0 && hasRoom() ? start(turn, call) : enqueue(turn).compose(now -> start(turn, call));
     }

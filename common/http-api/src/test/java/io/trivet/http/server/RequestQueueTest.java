@@ -231,6 +231,17 @@ class RequestQueueTest {
     }
 
     @Test
+    void batchesOfRenewalsLeaveThePlacesOfLocksFree() {
+        takeAllSlots();
+
+        IntStream.range(0, RequestQueue.RESERVED_FOR_RENEWALS)
+                .forEach(i -> submit("ann", new Work(Work.Kind.RENEWAL_BATCH, 1, 0, 0)));
+        submit("bob", new Work(Work.Kind.RENEWAL, 1, 0, 0));
+
+        assertEquals(RequestQueue.RESERVED_FOR_BATCHES, started.indexOf("bob"));
+    }
+
+    @Test
     void stuckCallsStopCountingAlsoAfterManyTimeouts() {
         for (int i = 0; i < 20; i++) {
             submit("ann", HEAVY);
