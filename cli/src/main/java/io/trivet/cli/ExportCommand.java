@@ -1,6 +1,8 @@
 package io.trivet.cli;
 
 import io.trivet.api.ListOptions;
+import io.trivet.api.NotDoneException;
+import io.trivet.api.TrivetException;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Batch;
 import io.vertx.core.buffer.Buffer;
@@ -77,6 +79,10 @@ class ExportCommand extends ClientCommand {
 
         @Override
         int run() {
+            if (delete && (prefix.isEmpty() || Character.isLetterOrDigit(prefix.codePointBefore(prefix.length())))) {
+                throw CliFailure.usage("--delete needs a prefix that ends with a separator, such as 'app/', because"
+                        + " 'app' also covers 'apple'. Nothing was changed.");
+            }
             JsonArray input = readInput();
             Map<String, String> stored = readEntries();
             Batch batch = client.batch();
@@ -92,7 +98,13 @@ class ExportCommand extends ClientCommand {
                 return 0;
             }
             Duration timeout = options.getTimeout().multipliedBy(1 + changes.size() / KEYS_PER_TIMEOUT);
-            batch.execute(timeout).await().values().stream().findFirst().ifPresent(failure -> {
+            Map<Integer, TrivetException> failures = batch.execute(timeout).await();
+            boolean unchanged = failures.size() == changes.size()
+                    && failures.values().stream().allMatch(NotDoneException.class::isInstance);
+            failures.values().stream().findFirst().ifPresent(failure -> {
+                if (unchanged) {
+                    throw failure.status() == 400 ? CliFailure.usage(failure.getMessage()) : failure;
+                }
                 String outcome = "The import is incomplete, and you can repeat it. The first failed write: ";
                 throw new CliFailure(CliFailure.UNKNOWN, outcome + failure.getMessage());
             });

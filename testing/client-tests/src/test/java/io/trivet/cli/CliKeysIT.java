@@ -104,6 +104,8 @@ class CliKeysIT {
                 List.of("", export.replace("]", ""), export.replace("\"b\"", "\"a\""), export.replace("//4=", "?"))) {
             importing(wrong, " --delete").exits(2);
         }
+        importing(export.replace("image/png", "png"), " --delete").exits(2);
+        importing("[]", "c --delete").exits(2);
         assertEquals(2, importing(export, " -o json").json().getInteger("changed"));
         assertEquals(1, importing(export, " -o json --delete").json().getInteger("changed"));
         assertEquals(export, trivet("export to/").out());
