@@ -177,7 +177,7 @@ public final class Trivet implements AutoCloseable {
     }
 
     /**
-     * Stores and returns the function's result for a JSON value, and clears the key's expiry. Null deletes the key.
+     * Stores and returns the function's result for a JSON value that does not expire. Null deletes the key.
      * The function runs again after a conflict, so it must have no side effects.
      */
     public <T> T update(String key, Class<T> type, Function<Optional<T>, T> change) {

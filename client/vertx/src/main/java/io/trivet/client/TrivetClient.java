@@ -113,7 +113,7 @@ public interface TrivetClient {
     Future<Lease> putOwned(String key, Buffer value, String contentType, Duration lease);
 
     /**
-     * Stores and returns the function's result for a JSON value, and clears the key's expiry. Null deletes the key.
+     * Stores and returns the function's result for a JSON value that does not expire. Null deletes the key.
      * The function runs again after a conflict, so it must have no side effects.
      */
     default <T> Future<T> update(String key, Class<T> type, Function<Optional<T>, T> change) {

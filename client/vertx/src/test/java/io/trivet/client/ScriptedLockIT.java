@@ -85,6 +85,18 @@ class ScriptedLockIT extends ScriptedClientFixture {
     }
 
     @Test
+    void aForbiddenKeyDoesNotStopTheRenewalsOfOtherOwnedKeys() {
+        ScriptedNode node = node(onAcquire, onAcquire, problem(403, "key-not-allowed"));
+        TrivetClient client = clientOf(node);
+        client.putOwned("forbidden", "1", Duration.ofSeconds(6));
+        client.putOwned("allowed", "1", Duration.ofSeconds(6));
+
+        awaitThat(() -> node.bodies.stream()
+                .map(Object::toString)
+                .anyMatch(body -> body.contains("touch") && !body.contains("forbidden")));
+    }
+
+    @Test
     void aLongWaitKeepsItsLeaseId() {
         onAcquire = first -> {
             onAcquire = second -> grant(second, 1);

@@ -115,12 +115,23 @@ class BlockingClientIT {
     }
 
     @Test
+    void anUpdateKeepsTheMediaTypeAndNeverClearsAnExpiry() {
+        trivet.put("a", "1");
+        trivet.put("brief", "1", new WriteOptions().setTtl(MINUTE));
+        trivet.update("a", Long.class, old -> 2L);
+        assertEquals("text/plain", trivet.get("a").orElseThrow().contentType());
+        assertThrows(IllegalArgumentException.class, () -> trivet.update("brief", Long.class, old -> 2L));
+        assertEquals(1L, trivet.update("brief", Long.class, Optional::orElseThrow));
+        assertEquals(Map.of(), trivet.updateAll(List.of(), Long.class, Map::clear));
+    }
+
+    @Test
     void concurrentUpdatesOfTheVertxClientLoseNothing(TrivetClient client) {
         Future.all(Stream.generate(() -> client.update("n", Long.class, n -> n.orElse(0L) + 1))
-                        .limit(4)
+                        .limit(12)
                         .toList())
                 .await();
-        assertEquals(Optional.of(4L), trivet.getJson("n", Long.class));
+        assertEquals(Optional.of(12L), trivet.getJson("n", Long.class));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,6 +35,23 @@ class OwnedKeyIT extends LockFixture {
                             .filter(line -> line.startsWith("POST"))
                             .count()
                     < leases.size());
+        }
+    }
+
+    @Test
+    void aLostResponseNeitherRefusesTheOwnerNorRepeatsAnUpdate() {
+        try (FaultyProxy proxy = new FaultyProxy(cluster.vertx(), cluster.url("w1"))) {
+            TrivetClient unlucky = newClient(proxy.clientOptions());
+            AtomicBoolean drop = new AtomicBoolean(true);
+            proxy.dropsResponse = line -> !line.startsWith("GET") && drop.getAndSet(false);
+            unlucky.putOwned("a", "up", MINUTE).await().release().await();
+            assertEquals(Optional.empty(), client.get("a").await());
+
+            Future<Long> update = unlucky.update("n", Long.class, old -> {
+                drop.set(old.isEmpty());
+                return old.orElse(0L) + 1;
+            });
+            assertEquals(1, update.await());
         }
     }
 

@@ -132,6 +132,7 @@ class LinkedSitesIT {
         assertDeclined("precondition-failed", us.client().put(KEY, "x", new WriteOptions().setIfMatch(usTag)));
         us.client().touch(KEY, Duration.ofDays(1)).await();
         assertDeclined("needs-home", us.client().increment(KEY, 1));
+        assertDeclined("needs-home", us.client().putOwned("shared/owned", "x", Duration.ofMinutes(1)));
         assertDeclined("needs-home", us.client().transaction().put(KEY, "x").commit());
     }
 

@@ -7,12 +7,13 @@ import io.trivet.client.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +25,8 @@ public record KeyUpdate<T>(
         BiFunction<String, T, byte[]> encoder,
         Consumer<Map<String, T>> change,
         long startNanos) {
+    private static final long MAX_PAUSE_MILLIS = 250;
+
     /** Turns the function for one key into a change of a map. */
     public static <T> Consumer<Map<String, T>> ofOne(String key, Function<Optional<T>, T> change) {
         return values -> values.compute(key, (same, value) -> change.apply(Optional.ofNullable(value)));
@@ -39,6 +42,9 @@ public record KeyUpdate<T>(
 
     /** Calls the function at once, and writes its changes. The result is empty if the update must be repeated. */
     public Future<Optional<Map<String, T>>> write(ClusterClient client, Map<String, KeyValue> read) {
+        if (keys.isEmpty()) {
+            return Future.succeededFuture(Optional.of(Map.of()));
+        }
         Transaction transaction = client.transaction();
         Map<String, T> values = new HashMap<>();
         Map<String, byte[]> before = new HashMap<>();
@@ -55,13 +61,34 @@ public record KeyUpdate<T>(
         values.forEach((key, value) -> {
             byte[] json = encoder.apply(key, value);
             if (!Arrays.equals(json, before.get(key))) {
-                transaction.put(key, Buffer.buffer(json), new WriteOptions().setContentType("application/json"));
+                transaction.put(key, Buffer.buffer(json), optionsToReplace(read.get(key)));
             }
         });
         return transaction.commit().map(Optional.of(values)).recover(failure -> {
-            Duration left = client.dispatcher.options().getTimeout().minusNanos(System.nanoTime() - startNanos);
-            boolean again = failure instanceof ConditionFailedException && !left.isNegative();
-            return again ? Future.succeededFuture(Optional.empty()) : Future.failedFuture(failure);
+            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            long timeoutMillis = client.dispatcher.options().getTimeout().toMillis();
+            if (failure instanceof ConditionFailedException && elapsedMillis < timeoutMillis) {
+                return pause(client.dispatcher, elapsedMillis).map(Optional.empty());
+            }
+            return Future.failedFuture(failure);
         });
+    }
+
+    /** A put clears the expiry. A TTL from the client's clock would move the expiry further with each update. */
+    private static WriteOptions optionsToReplace(KeyValue old) {
+        if (old != null && old.expiresAt().isPresent()) {
+            throw new IllegalArgumentException("An update cannot keep the expiry of '" + old.key()
+                    + "'. Nothing was changed. Use a put with 'ifMatch' and 'ttl'.");
+        }
+        return new WriteOptions().setContentType(old == null ? "application/json" : old.contentType());
+    }
+
+    /** Spreads competing updates over time. Closing the client ends the pause, because its timers may stop. */
+    private static Future<Void> pause(CallDispatcher dispatcher, long elapsedMillis) {
+        long millis = 1 + ThreadLocalRandom.current().nextLong(Math.min(elapsedMillis + 1, MAX_PAUSE_MILLIS));
+        Promise<Void> over = Promise.promise();
+        Runnable removeListener = dispatcher.onClose(over::tryComplete);
+        dispatcher.context().setTimer(millis, fired -> over.tryComplete());
+        return over.future().onComplete(done -> removeListener.run());
     }
 }

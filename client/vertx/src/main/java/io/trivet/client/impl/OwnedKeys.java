@@ -45,6 +45,9 @@ final class OwnedKeys {
     final class KeyLease extends RenewedLease {
         final WriteOptions ifUnchanged;
 
+        /** One forbidden key fails a whole batch, so each key of that batch tries again alone. */
+        private boolean alone;
+
         KeyLease(LockSpec spec, UUID id, WriteResult created) {
             super(OwnedKeys.this.dispatcher, spec, id, new LockRequests.Grant(created.fencingNumber(), 0, 0));
             ifUnchanged = new WriteOptions().setIfMatch(created.etag());
@@ -54,11 +57,15 @@ final class OwnedKeys {
         void requestRenewal() {
             long startedAt = ResponseTimes.now();
             Future<?> touch = sendWithin(length.toMillis() / 20, batch -> batch.touch(key(), length, ifUnchanged));
-            touch.onSuccess(touched -> extend(startedAt)).onFailure(cause -> {
-                if (cause instanceof ConditionFailedException) {
+            touch.onComplete(touched -> {
+                TrivetException cause = (TrivetException) touched.cause();
+                alone = touched.failed() && cause.type().equals("key-not-allowed");
+                if (touched.succeeded()) {
+                    extend(startedAt);
+                } else if (cause instanceof ConditionFailedException) {
                     lose("the key has expired, or somebody has written or deleted it.");
                 } else {
-                    onRenewalFailed(Problem.local(((TrivetException) cause).type(), cause.getMessage()));
+                    onRenewalFailed(Problem.local(cause.type(), cause.getMessage()));
                 }
             });
         }
@@ -71,9 +78,12 @@ final class OwnedKeys {
         }
 
         private Future<?> sendWithin(long millis, Function<BatchBuilder, Future<?>> operation) {
+            if (alone && openByLease.containsKey(length)) {
+                send(openByLease.get(length));
+            }
             BatchBuilder batch = openByLease.computeIfAbsent(length, first -> new BatchBuilder(dispatcher, null));
             Future<?> result = operation.apply(batch);
-            if (batch.size() == MAX_OPERATIONS || dispatcher.isClosed()) {
+            if (alone || batch.size() == MAX_OPERATIONS || dispatcher.isClosed()) {
                 send(batch);
             } else {
                 dispatcher.context().setTimer(millis, fired -> send(batch));
