@@ -28,6 +28,9 @@ public final class RequestQueue {
     /** A request may run this many operations at a time even on a busy cluster. */
     public static final int MIN_PARALLELISM = AdaptiveRequestLimit.MIN_LIMIT;
 
+    /** Batches of renewals are heavier. They have their own places, so that they cannot take those of the locks. */
+    static final int RESERVED_FOR_BATCHES = 8;
+
     /** An estimate for the objects of a waiting request. */
     static final int BYTES_PER_REQUEST = 2 << 10;
 
@@ -72,6 +75,7 @@ public final class RequestQueue {
     private int waiting;
     private int running;
     private int renewals;
+    private int renewalBatches;
     private boolean wakeScheduled;
 
     /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
@@ -87,6 +91,7 @@ public final class RequestQueue {
         public enum Kind {
             ORDINARY,
             RENEWAL,
+            RENEWAL_BATCH,
             PAGE,
             /** The limit on watchers bounds these reads, so they need no place. */
             LONG_POLL
@@ -224,6 +229,10 @@ public final class RequestQueue {
         if (work.kind == Work.Kind.RENEWAL && renewals < RESERVED_FOR_RENEWALS) {
             renewals++;
             return Future.succeededFuture(turn).compose(call).andThen(done -> renewals--);
+        }
+        if (work.kind == Work.Kind.RENEWAL_BATCH && renewalBatches < RESERVED_FOR_BATCHES) {
+            renewalBatches++;
+            return Future.succeededFuture(turn).compose(call).andThen(done -> renewalBatches--);
         }
         return waiting == 0 && hasRoom() ? start(turn, call) : enqueue(turn).compose(now -> start(turn, call));
     }
