@@ -1,6 +1,8 @@
 package io.trivet.worker;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.cache.RowArena;
+import io.trivet.core.consensus.leader.LaneResources;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.StepClient;
 import io.trivet.core.consensus.replica.LaneReplicas;
@@ -12,6 +14,7 @@ import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.StoreException;
 import io.trivet.worker.store.StoreException.Kind;
 import io.vertx.core.Future;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -34,6 +37,10 @@ final class Lane {
     private final LaneEnvironment environment;
     private final LaneReplicaClient replicaClient;
     private final DiskErrors diskErrors;
+
+    /** Its memory outlives a connection, because Java frees such buffers late. Its rows end with their leaders. */
+    private final RowArena packedRows;
+
     private final SecureRandom random = new SecureRandom();
     private Optional<Connection> connection = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
@@ -46,6 +53,8 @@ final class Lane {
     Lane(LaneEnvironment environment, LaneReplicaClient replicaClient) {
         this.environment = environment;
         this.replicaClient = replicaClient;
+        this.packedRows = new RowArena(
+                environment.tuning().consensus().limits().cache().packedBytes(), ByteBuffer::allocateDirect);
         this.diskErrors = new DiskErrors(environment.storeContext().scheduler());
     }
 
@@ -113,7 +122,7 @@ final class Lane {
                 () -> Math.max(environment.tuning().stallMillis(), replicaClient.expectedCommitMillis()),
                 current);
         current.monitor = Optional.of(monitor);
-        LaneReplicas.open(replicaEnvironment(worker), monitor, environment::owns)
+        LaneReplicas.open(new LaneResources(replicaEnvironment(worker), packedRows), monitor, environment::owns)
                 .onSuccess(replicas -> {
                     if (isCurrent(current)) {
                         current.replicas = Optional.of(replicas);
@@ -217,7 +226,7 @@ final class Lane {
         connection.filter(current -> !current.probing).ifPresent(current -> {
             current.probing = true;
             current.store
-                    .checkFence()
+                    .queryFence()
                     .onFailure(cause -> onStoreLost(current, cause))
                     .onComplete(answer -> current.probing = false);
         });

@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import io.trivet.memory.PostgresSizes;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresBinaries;
 import io.trivet.postgres.PostgresException;
@@ -11,10 +12,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,6 +37,7 @@ final class PostgresSupervisor {
 
     private final Context context = Vertx.currentContext();
     private final Path dataDir;
+    private final Optional<Long> memory;
     private final Map<String, String> settings;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "trivet-postgres"));
@@ -45,6 +49,7 @@ final class PostgresSupervisor {
 
     PostgresSupervisor(Path dataDir, WorkerSettings worker, Metrics metrics) {
         this.dataDir = dataDir;
+        this.memory = worker.memory().total();
         this.settings = Map.of(
                 "max_connections",
                 Integer.toString(CONNECTIONS_PER_LANE * worker.lanes() + SPARE_CONNECTIONS),
@@ -92,13 +97,22 @@ final class PostgresSupervisor {
                 false);
     }
 
+    /** Lets {@code trivet refill} recognize the cluster even if the database is damaged. */
+    void noteClusterId(UUID id) {
+        context.executeBlocking(Executors.callable(() -> postgres.orElseThrow().noteClusterId(id.toString())))
+                .onFailure(cause -> LOG.warn("Cannot note the cluster for 'trivet refill': {}", cause.getMessage()));
+    }
+
     /** Says why the server is not running. Any thread may call this. */
     Optional<String> problem() {
         return problem;
     }
 
     private void startServer() {
-        binaries = postgres.orElseThrow().start(settings);
+        Map<String, String> sized = new HashMap<>(settings);
+        long freeDisk = dataDir.toFile().getUsableSpace();
+        memory.ifPresent(bytes -> sized.putAll(PostgresSizes.settings(bytes, freeDisk)));
+        binaries = postgres.orElseThrow().start(sized);
         binariesModifiedAt = binaries.modifiedAt();
         problem = Optional.empty();
         LOG.info("Started PostgreSQL {} in {}, with the programs in {}", binaries.version(), dataDir, binaries.home());

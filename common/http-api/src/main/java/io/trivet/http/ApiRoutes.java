@@ -156,18 +156,14 @@ final class ApiRoutes {
                 "increment",
                 "touch",
                 "ttl",
+                "min",
                 "max");
-        data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "max", "acks", "timeout");
+        data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "min", "max", "acks", "timeout");
         data(GET, "/v1/kv", keys::list, LIST_PARAMETERS);
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "start", "end", "after", "timeout");
         data(GET, "/v1/count", prefixes::count, "prefix", "start", "end", "after", "timeout");
-        data(
-                POST,
-                "/v1/batch",
-                settings.sizes().batch(),
-                new BatchEndpoint(service, parser, backend.cluster(), homes),
-                "timeout");
+        data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser, homes), "timeout");
         data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);
         router.add(Route.of(GET, "/v1/watch", Kind.STATUS, Privilege.KEYS, CausalSessions.refuseIn(watch))

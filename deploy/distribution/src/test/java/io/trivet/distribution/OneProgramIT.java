@@ -11,6 +11,7 @@ import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.postgres.ProcessControl;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +60,7 @@ class OneProgramIT {
         await(() -> send("PUT", "/v1/kv/plum", "ripe").statusCode() < 300);
 
         assertExits(15, "Another process of Trivet uses " + dataDir, start(1, dataDir.toString()));
+        readsNeedNoPostgres();
         assertExits(0, "The settings are valid", start(0, dataDir.toString(), "--check"));
 
         for (int crashes = 1; crashes <= 2; crashes++) {
@@ -68,18 +71,52 @@ class OneProgramIT {
         }
         assertTrue(send("GET", "/metrics", "").body().matches("(?s).*trivet_postgres_recent_crashes\\S+ [2-9].*"));
 
+        aFrozenNodeKeepsItsDatabase(node);
+
         node.destroyForcibly();
         await(() -> !postgres().isRunning());
         // A server is left running if the node's helper is killed too.
         postgres().start(0);
         Process next = start(0, dataDir.toString());
         awaitValue();
+        String cluster = send("GET", "/v1/cluster", "").body();
         next.destroy();
         assertExits(143, "", next);
         assertFalse(postgres().isRunning());
+        try (OwnPostgres stopped = OwnPostgres.lock(dataDir)) {
+            assertTrue(cluster.contains(stopped.clusterId().orElseThrow()), cluster);
+        }
 
         Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
         assertExits(2, "PostgreSQL 13, which is not installed", start(0, dataDir.toString(), "--check"));
+    }
+
+    private void readsNeedNoPostgres() {
+        await(() -> {
+            awaitValue();
+            postgres().pause();
+            try {
+                return send("GET", "/v1/kv/plum", "").body().equals("ripe");
+            } finally {
+                postgres().unpause();
+            }
+        });
+    }
+
+    /** The node would confirm reads from memory when it resumes, so no other process may take over (F11). */
+    private void aFrozenNodeKeepsItsDatabase(Process node) throws IOException {
+        ProcessControl frozen = new ProcessControl(node.pid(), "java");
+        Optional<ProcessControl> server = postgres().process();
+        frozen.pause();
+        try {
+            await(frozen::isPaused);
+            Files.delete(dataDir.resolve("lock"));
+            assertExits(15, "Another process of Trivet uses " + dataDir, start(1, dataDir.toString()));
+            assertEquals(server, postgres().process());
+        } finally {
+            frozen.unpause();
+        }
+        awaitValue();
     }
 
     @Test
@@ -91,7 +128,8 @@ class OneProgramIT {
 
         assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
         assertEquals(200, send("GET", "/", "").statusCode());
-        assertTrue(Files.isDirectory(temporary));
+        assertTrue(Files.readString(temporary.resolve("postgres/data/embedded.conf"))
+                .contains("shared_buffers = '256MB'"));
         node.destroy();
         assertExits(143, "", node);
         assertFalse(Files.exists(temporary));
@@ -113,6 +151,7 @@ class OneProgramIT {
         builder.environment()
                 .putAll(Map.of(
                         "TRIVET_HTTP_PORT", Integer.toString(ports.httpPort(port)), "TRIVET_DATA_DIR", directory));
+        builder.environment().put("TRIVET_MEMORY", "1GiB");
         Process process = builder.start();
         processes.add(process);
         return process;

@@ -13,6 +13,9 @@ import java.util.function.ToLongFunction;
 
 /** Calls the endpoints, and holds the objects that each {@link HttpExchange} of one event loop needs. */
 public final class HttpDispatcher {
+    public static final String RENEWAL_HEADER = "Trivet-Renewal";
+    private static final int MAX_RENEWAL_BYTES = 32 << 10;
+
     final Vertx vertx;
     final HttpApiSettings settings;
     final AccessGuard guard;
@@ -60,10 +63,14 @@ public final class HttpDispatcher {
     }
 
     private Future<ApiResponse> serveInTurn(Route route, ApiRequest request) {
+        // The endpoint rejects such a batch if it has other operations than a few renewals.
+        boolean renewsKeys = request.headers().contains(RENEWAL_HEADER)
+                && route.path().toString().equals("/v1/batch")
+                && request.body().length <= MAX_RENEWAL_BYTES;
         Work.Kind kind = request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
         return queue.run(
                 request.caller(),
-                new Work(kind, 1, 0, request.body().length),
+                new Work(renewsKeys ? Work.Kind.RENEWAL_BATCH : kind, 1, 0, request.body().length),
                 timeoutMillis.applyAsLong(request),
                 turn -> request.caller()
                         .takeTurn(turn)

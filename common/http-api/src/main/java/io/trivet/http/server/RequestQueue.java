@@ -25,6 +25,12 @@ public final class RequestQueue {
     /** Renewals of leases may run beyond the limit, so that other load does not cost a client its locks. */
     static final int RESERVED_FOR_RENEWALS = 64;
 
+    /** A request may run this many operations at a time even on a busy cluster. */
+    public static final int MIN_PARALLELISM = AdaptiveRequestLimit.MIN_LIMIT;
+
+    /** Batches of renewals are heavier. They have their own places, so that they cannot take those of the locks. */
+    static final int RESERVED_FOR_BATCHES = 8;
+
     /** An estimate for the objects of a waiting request. */
     static final int BYTES_PER_REQUEST = 2 << 10;
 
@@ -69,6 +75,7 @@ public final class RequestQueue {
     private int waiting;
     private int running;
     private int renewals;
+    private int renewalBatches;
     private boolean wakeScheduled;
 
     /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
@@ -84,6 +91,7 @@ public final class RequestQueue {
         public enum Kind {
             ORDINARY,
             RENEWAL,
+            RENEWAL_BATCH,
             PAGE,
             /** The limit on watchers bounds these reads, so they need no place. */
             LONG_POLL
@@ -135,6 +143,12 @@ public final class RequestQueue {
             return Math.max(1, deadline - scheduler.nowMillis());
         }
 
+        /** Returns how many of its operations this work may run at a time: its share of the queue's limit. */
+        public int parallelism() {
+            long share = counted.contains(this) ? (long) limit.current() * operations / countedOperations : 0;
+            return (int) Math.max(MIN_PARALLELISM, Math.min(operations, share));
+        }
+
         public boolean isIn(RequestQueue queue) {
             return queue == RequestQueue.this;
         }
@@ -154,6 +168,13 @@ public final class RequestQueue {
         /** Record only served work. Timeouts on a partition without a quorum must not throttle the others. */
         public void recordLatency(int leader, long millis, int servedOperations) {
             limit.record(leader, millis, servedOperations, countedOperations);
+        }
+
+        /** A large batch would otherwise start all its writes on a stalled cluster, each with an unknown outcome. */
+        public void recordUnavailable() {
+            if (operations > MIN_PARALLELISM) {
+                limit.takeBackGrowth(1);
+            }
         }
 
         /** Makes room before the work has ended, because it waits for something else from now on. */
@@ -208,6 +229,10 @@ public final class RequestQueue {
         if (work.kind == Work.Kind.RENEWAL && renewals < RESERVED_FOR_RENEWALS) {
             renewals++;
             return Future.succeededFuture(turn).compose(call).andThen(done -> renewals--);
+        }
+        if (work.kind == Work.Kind.RENEWAL_BATCH && renewalBatches < RESERVED_FOR_BATCHES) {
+            renewalBatches++;
+            return Future.succeededFuture(turn).compose(call).andThen(done -> renewalBatches--);
         }
         return waiting == 0 && hasRoom() ? start(turn, call) : enqueue(turn).compose(now -> start(turn, call));
     }

@@ -124,6 +124,7 @@ public final class KeyValueService {
                 .ifPresent(
                         audit -> audit.describeWrite(key, action, options.id()).beginChange());
         options.caller().require(key, action);
+        requireSupported(action);
         User user = options.caller().user();
         int fingerprint = RequestFingerprint.of(key, action, options.condition());
         GatewayRequest operation = new GatewayRequest(
@@ -137,6 +138,17 @@ public final class KeyValueService {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
             return outcomes.requireWritten(result, options.id().isPresent());
         });
+    }
+
+    /** Until the upgrade is finalized, a leader may be unable to read an increment with a minimum. */
+    public void requireSupported(Action action) {
+        if (action instanceof Action.Increment increment
+                && increment.hasMin()
+                && ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
+            throw new ProblemException(
+                    ProblemType.COMMAND_REFUSED,
+                    "The cluster cannot check 'min' yet. Nothing was changed. Run 'trivet upgrade finalize'.");
+        }
     }
 
     /** Reads at the consistency level that the request asks for. */

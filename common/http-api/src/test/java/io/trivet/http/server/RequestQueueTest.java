@@ -89,6 +89,20 @@ class RequestQueueTest {
     }
 
     @Test
+    void batchesShareTheLimit() {
+        Work batch = new Work(Work.Kind.ORDINARY, 200, 0, 0);
+        Caller first = request("ann");
+        submit(first, batch, 5_000);
+        assertEquals(LIMIT, first.turn().parallelism());
+        first.turn().recordLatency(1, 5, 1_000);
+        assertEquals(200, first.turn().parallelism());
+        submit("bob", batch);
+        assertEquals(queue.limit() / 2, first.turn().parallelism());
+        IntStream.range(0, 1_000).forEach(i -> first.turn().recordUnavailable());
+        assertEquals(LIMIT, queue.limit());
+    }
+
+    @Test
     void operationsAndBytesShareTheCapacity() {
         submit("ann", new Work(Work.Kind.ORDINARY, LIMIT / 2, 0, 0));
         submit("ann", new Work(Work.Kind.ORDINARY, 1, WINDOW_BYTES / 2, 0));
@@ -228,6 +242,17 @@ class RequestQueueTest {
 
         assertEquals(RequestQueue.RESERVED_FOR_RENEWALS, started.size());
         assertEquals(1, queue.waiting());
+    }
+
+    @Test
+    void batchesOfRenewalsLeaveThePlacesOfLocksFree() {
+        takeAllSlots();
+
+        IntStream.range(0, RequestQueue.RESERVED_FOR_RENEWALS)
+                .forEach(i -> submit("ann", new Work(Work.Kind.RENEWAL_BATCH, 1, 0, 0)));
+        submit("bob", new Work(Work.Kind.RENEWAL, 1, 0, 0));
+
+        assertEquals(RequestQueue.RESERVED_FOR_BATCHES, started.indexOf("bob"));
     }
 
     @Test

@@ -38,21 +38,25 @@ public final class LaneReplicas {
     private boolean closed;
 
     private LaneReplicas(
-            ReplicaEnvironment env,
+            LaneResources lane,
             ReplicaStorage storage,
             IntPredicate belongsToLane,
             Map<Integer, AcceptorState> recovered) {
-        this.env = env;
+        this.env = lane.env();
         this.storage = storage;
         this.belongsToLane = belongsToLane;
-        this.lane = new LaneResources(env);
+        this.lane = lane;
         recovered.forEach((partition, state) -> replicas.put(partition, replica(partition, state)));
     }
 
-    /** Recovers the durable promises and configs. */
     public static Future<LaneReplicas> open(
             ReplicaEnvironment env, ReplicaStorage storage, IntPredicate belongsToLane) {
-        return storage.recover().map(recovered -> new LaneReplicas(env, storage, belongsToLane, recovered));
+        return open(new LaneResources(env), storage, belongsToLane);
+    }
+
+    /** Recovers the durable promises and configs. */
+    public static Future<LaneReplicas> open(LaneResources lane, ReplicaStorage storage, IntPredicate belongsToLane) {
+        return storage.recover().map(recovered -> new LaneReplicas(lane, storage, belongsToLane, recovered));
     }
 
     private PartitionReplica replica(int partition) {
@@ -130,8 +134,13 @@ public final class LaneReplicas {
             return Future.succeededFuture();
         }
         List<Future<Void>> stored = new ArrayList<>();
-        if (newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.FIRST_CLUSTER_VERSION)) {
-            // The database must shut out older releases before it holds anything that they would overlook.
+        // The database must shut out older releases before it holds anything that they would overlook.
+        boolean upgraded =
+                newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.FIRST_CLUSTER_VERSION);
+        // A map voter refuses earlier epochs, so it must be able to tell controllers the new one even after a crash.
+        boolean newVoters = newer.mapVoters().epoch()
+                > map.map(known -> known.mapVoters().epoch()).orElse(0);
+        if (upgraded || newVoters && belongsToLane.test(ClusterMap.MAP_PARTITION)) {
             stored.add(storage.saveMap(newer));
         }
         map = Optional.of(newer);

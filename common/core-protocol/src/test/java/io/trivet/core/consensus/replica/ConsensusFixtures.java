@@ -140,6 +140,7 @@ public final class ConsensusFixtures {
     public static class DelayedStorage implements ReplicaStorage {
         private final ReplicaStorage storage;
         private final List<Runnable> held = new ArrayList<>();
+        final List<Object> written = new ArrayList<>();
         private boolean holding;
         private boolean failing;
 
@@ -182,6 +183,7 @@ public final class ConsensusFixtures {
 
         @Override
         public Future<CommitResult> commit(Write write) {
+            written.add(write);
             return later(storage.commit(write));
         }
 
@@ -227,6 +229,7 @@ public final class ConsensusFixtures {
 
         @Override
         public Future<Void> saveMap(ClusterMap map) {
+            written.add(map);
             return later(storage.saveMap(map));
         }
     }
