@@ -9,12 +9,16 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Operation.Action.OnLock;
+import io.trivet.core.data.Operation.Action.Touch;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +32,7 @@ final class LaneSnapshots {
     private static final int BYTES_PER_KEY = 256;
     private static final long MAX_AGE_MILLIS = 30_000;
     private static final long MAX_HOLD_MILLIS = 1_000;
+    private static final long MAX_RENEWAL_HOLD_MILLIS = 200;
     private static final int REST_PER_HOLD = 3;
 
     private final Scheduler scheduler;
@@ -46,7 +51,7 @@ final class LaneSnapshots {
     SnapshotMark.Answer mark(SnapshotMark request, ClusterMap map, Map<Integer, Leader> leaders) {
         long id = request.query().snapshotId();
         if (request.step() == SnapshotMark.Step.HOLD && scheduler.nowMillis() >= restEnd) {
-            hold(id, leaders.values().iterator().next().leadership().env());
+            hold(id, envOf(leaders));
         } else {
             release(id);
         }
@@ -58,6 +63,10 @@ final class LaneSnapshots {
             new Mark(request.query(), map, leaders).open();
         }
         return new SnapshotMark.Answer(unchanged, Math.max(0, restEnd - scheduler.nowMillis()));
+    }
+
+    private static ReplicaEnvironment envOf(Map<Integer, Leader> leaders) {
+        return leaders.values().iterator().next().leadership().env();
     }
 
     /** Returns the marked state of the keys that have changed since, or empty if a change may have gone unseen (N4). */
@@ -128,8 +137,7 @@ final class LaneSnapshots {
                 for (Bytes key : leader.cache().dirtyKeys()) {
                     if (knownRow(key).flatMap(row -> row.state().intent()).isPresent()) {
                         changed = true;
-                        // The leader aborts an overdue intent sooner if it blocks a read.
-                        leader.execute(key, new Operation.Action.Get(1), scheduler.nowMillis() + 1);
+                        leader.abortIntentWhenOverdue(key);
                     }
                 }
             }
@@ -161,18 +169,24 @@ final class LaneSnapshots {
                     && SharedKeyRules.conflicts(expired.clock().shared(), 0) == 0;
         }
 
-        /** The oldest mark is likely to belong to a gateway that has died. */
+        /** Drops the largest mark. Among equal marks, that is the oldest, whose gateway may have died. */
         private void count(long more) {
             bytes += more;
             totalBytes += more;
             while (totalBytes > MAX_BYTES) {
-                drop(marks.keySet().iterator().next());
+                Mark largest = Collections.max(marks.values(), Comparator.comparingLong(mark -> mark.bytes));
+                drop(largest.query.snapshotId());
             }
         }
 
         /** Transactions that already have their anchor among these keys go on, so that their intents end. */
         @Override
         public Optional<Future<Void>> holdOn(Operation operation) {
+            // A reader must not cost an owner its lock or key (N7).
+            boolean mayRenew = operation.action() instanceof OnLock || operation.action() instanceof Touch;
+            if (mayRenew && scheduler.nowMillis() - holdStart >= envOf(leaders).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
+                return Optional.empty();
+            }
             boolean isNewWrite = operation.action() instanceof TransactionStep.WriteIntent claim
                     ? claim.anchor()
                             .filter(anchor -> query.span().contains(anchor.key()))
@@ -181,11 +195,20 @@ final class LaneSnapshots {
             return currentHold().filter(any -> isNewWrite && query.span().contains(operation.key()));
         }
 
-        /** An expiry needs no operation. */
+        /** An expiry needs no operation. Reads wait behind it, so a long hold would look like a dead leader (N8). */
         @Override
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();
-            return knownRow(key).filter(row -> row.state().isExpired(now)).flatMap(expired -> currentHold());
+            return knownRow(key)
+                    .filter(row -> row.state().isExpired(now))
+                    .filter(expired -> next.state().intent().isEmpty())
+                    .flatMap(expired -> currentHold())
+                    .map(this::shorten);
+        }
+
+        private Future<Void> shorten(Future<Void> hold) {
+            Future<Void> limit = scheduler.delay(envOf(leaders).blockedMillis());
+            return Future.any(hold, limit).mapEmpty();
         }
 
         private Optional<Future<Void>> currentHold() {

@@ -51,7 +51,15 @@ final class ListMutants {
             Mutant.of(
                     "N6: a lane does not rest after a snapshot's hold",
                     Scenario.ENDLESS_HOLDS,
-                    in("LaneSnapshots").remove("&& scheduler.nowMillis() >= restEnd")));
+                    in("LaneSnapshots").remove("&& scheduler.nowMillis() >= restEnd")),
+            Mutant.of(
+                    "N7: a snapshot holds renewals like other writes",
+                    Scenario.RENEWAL_DURING_HOLD,
+                    in("LaneSnapshots").replace("mayRenew &&", "false &&")),
+            Mutant.of(
+                    "N8: an expiry waits for the whole hold",
+                    Scenario.EXPIRY_DURING_HOLD,
+                    in("LaneSnapshots").remove(".map(this::shorten)")));
 
     /** Only runs with transactions check that the reads of a snapshot have one moment. */
     static final List<Mutant> ACROSS_KEYS = List.of(

@@ -8,6 +8,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Operation;
 import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.SnapshotMark;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -94,6 +95,32 @@ final class ListScenarios {
         return done >= 280 && done < 400
                 ? Optional.empty()
                 : Optional.of(done + " of 400 writes have passed the holds");
+    }
+
+    /** A key has 500 ms left when a long hold starts. Its owner keeps sending touches. */
+    static Optional<String> renewalDuringHold() {
+        ScriptedCluster cluster = withValue("chosen");
+        cluster.worker(A).execute(0, KEY, new Operation.Action.Touch(500));
+        LaneKeyListing listing = cluster.worker(A).newListing();
+        for (int i = 0; i < 60; i++) {
+            cluster.run(20);
+            listing.mark(new SnapshotMark(ScriptedWorker.allKeys(SNAPSHOT), SnapshotMark.Step.HOLD));
+            cluster.worker(A).execute(0, KEY, new Operation.Action.Touch(500));
+        }
+        return check(cluster, ScriptedWorker.list(listing, LaneQuery.NO_SNAPSHOT));
+    }
+
+    /** A key expires during a hold, and a client reads it. */
+    static Optional<String> expiryDuringHold() {
+        ScriptedCluster cluster = withValue("v");
+        cluster.worker(A).execute(0, KEY, new Operation.Action.Touch(20));
+        cluster.run(10);
+        LaneKeyListing listing = cluster.worker(A).newListing();
+        listing.mark(new SnapshotMark(ScriptedWorker.allKeys(SNAPSHOT), SnapshotMark.Step.HOLD));
+        cluster.run(15);
+        Future<OperationResponse> read = cluster.worker(A).get(KEY);
+        cluster.run(40);
+        return read.isComplete() ? Optional.empty() : Optional.of("a hold has made the leader silent");
     }
 
     private static LaneKeyListing marked(ScriptedCluster cluster) {

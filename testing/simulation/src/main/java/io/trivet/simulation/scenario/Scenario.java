@@ -45,6 +45,8 @@ public enum Scenario {
     WRITE_DURING_SNAPSHOT_READ(ListScenarios::writeDuringSnapshotRead),
     FAILOVER_AFTER_MARK(ListScenarios::failoverAfterMark),
     ENDLESS_HOLDS(ListScenarios::endlessHolds),
+    RENEWAL_DURING_HOLD(ListScenarios::renewalDuringHold),
+    EXPIRY_DURING_HOLD(ListScenarios::expiryDuringHold),
     DELAYED_ACQUISITION(LockScenarios::delayedAcquisition),
     PULL_FROM_REPLACED_LEADER(SiteScenarios::replacedLeader),
     SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),

@@ -57,7 +57,7 @@ public final class IntentResolver {
     }
 
     /** Ends deadlocks: a transaction that holds intents waits only briefly for a younger one that can still abort. */
-    void onBlocked(Operation operation) {
+    public void onBlocked(Operation operation) {
         boolean holdsIntents = operation.action() instanceof TransactionStep step && step.holdsIntents();
         Resolution blocking = resolutions.get(operation.key());
         if (blocking != null) {

@@ -33,6 +33,7 @@ public final class Leader {
     private final ReadConfirmation confirmation;
     private final SentRows sent;
     private final SharingCache sharing = new SharingCache();
+    private final IntentResolver intents;
     private final KeyCache cache;
     private final OperationIntake intake;
     private final LeaderMaintenance maintenance;
@@ -43,7 +44,7 @@ public final class Leader {
         this.leadership = new Leadership(lane.env(), partition, config, ballot, ballots, new Events());
         this.confirmation = new ReadConfirmation(leadership, lane.confirmations());
         this.sent = new SentRows(leadership.settings().limits().missedKeys());
-        IntentResolver intents = new IntentResolver(leadership, this::execute);
+        this.intents = new IntentResolver(leadership, this::execute);
         FinishedOperations finished = new FinishedOperations();
         KeyContext keys = new KeyContext(
                 leadership, confirmation, sent, intents, finished, sharing, lane.largeLocks(), lane.cacheBudget());
@@ -79,6 +80,12 @@ public final class Leader {
                 .compose(response -> response.outcome().equals(Rejected.BLOCKED)
                         ? execute(key, action, deadlineMillis)
                         : Future.succeededFuture(response.outcome()));
+    }
+
+    /** Treats the key's intent as if it blocked a read. */
+    public void abortIntentWhenOverdue(Bytes key) {
+        Operation.Action read = new Operation.Action.Get();
+        intents.onBlocked(new Operation(OperationId.NONE, key, read, Precondition.NONE, 0, 0, OperationId.NONE));
     }
 
     /** Returns empty unless this cluster is a linked site. */
