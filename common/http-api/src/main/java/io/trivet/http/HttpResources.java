@@ -130,7 +130,10 @@ public final class HttpResources {
         RequestQueue requests = newQueue(scheduler, 1);
         requestQueues.add(requests);
         return new ClusterCalls.Queues(
-                requests, newQueue(scheduler, HEAVY_QUEUE_DIVISOR), newQueue(scheduler, HEAVY_QUEUE_DIVISOR));
+                requests,
+                newQueue(scheduler, HEAVY_QUEUE_DIVISOR),
+                newQueue(scheduler, HEAVY_QUEUE_DIVISOR),
+                newQueue(scheduler, HEAVY_QUEUE_DIVISOR));
     }
 
     private RequestQueue newQueue(Scheduler scheduler, int divisor) {

@@ -14,6 +14,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     volatile boolean ready = true;
     volatile String readinessCheck = "map";
     volatile boolean listable = true;
+    volatile boolean snapshotsHang;
     volatile Optional<RuntimeException> failure = Optional.empty();
     private final InMemoryWorkers workers;
 
@@ -47,6 +49,9 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         failure.ifPresent(thrown -> {
             throw thrown;
         });
+        if (snapshotsHang && query.snapshot()) {
+            return Promise.<Page>promise().future();
+        }
         if (!listable) {
             return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));
         }

@@ -97,6 +97,22 @@ class HttpOverloadTest {
     }
 
     @Test
+    void aListPassesSnapshotsThatWait() {
+        HttpApiSettings oneAtATime = HttpApiSettings.DEFAULTS.with(new Capacity(1, 16 << 20, 100));
+        byte[] snapshot = HttpTestServer.request("GET", "/v1/kv?consistency=snapshot&timeout=30s", new byte[0]);
+        try (HttpTestServer server = new HttpTestServer(oneAtATime);
+                RawHttpClient first = server.connect();
+                RawHttpClient second = server.connect()) {
+            server.backend.snapshotsHang = true;
+            first.send(snapshot);
+            second.send(snapshot);
+            awaitThat(() -> server.metric("http.requests.waiting") == 1);
+
+            server.get("/v1/kv").is(200);
+        }
+    }
+
+    @Test
     void refusesALargeBodyThatDoesNotFitBeforeItIsSent() {
         try (RawHttpClient slow = SERVER.connect();
                 RawHttpClient other = SERVER.connect()) {

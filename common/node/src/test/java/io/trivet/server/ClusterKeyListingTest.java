@@ -11,9 +11,14 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.routing.LeaderSearch;
@@ -26,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ClusterKeyListingTest {
@@ -148,6 +154,50 @@ final class ClusterKeyListingTest {
             assertFalse(CompletableFuture.supplyAsync(this::list)
                     .get(10, TimeUnit.SECONDS)
                     .failed());
+        }
+    }
+
+    @Test
+    void aSnapshotHoldsWritesOnlyIfItFits() {
+        BusyLanes lanes = new BusyLanes();
+        Scheduler scheduler = fixture.localNode.scheduler();
+        Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, () -> 1, workers);
+        gateway.updateMap(fixture.map);
+        KeyListing listing = new ClusterKeyListing(lanes, scheduler, new LeaderSearch(gateway), () -> 1);
+        KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
+
+        Future<KeyListing.Page> page = listing.page(new Query(all, 1, false, 1 << 20, true, 200));
+        fixture.network.advance(200);
+        assertEquals(KeyListing.Page.TOO_LARGE, page.result());
+        assertFalse(lanes.held);
+
+        listing.page(new Query(all, 2, false, 1 << 20, true, 200));
+        fixture.network.advance(200);
+        assertTrue(lanes.held);
+    }
+
+    /** These lanes have two entries, which change all the time. */
+    private static final class BusyLanes implements ListingTransport {
+        private boolean held;
+
+        @Override
+        public String laneOf(int worker, int partition) {
+            return "lane";
+        }
+
+        @Override
+        public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
+            List<ListedKey> items = Stream.of(Bytes.utf8("a/"), Bytes.utf8("b/"))
+                    .filter(query.span()::contains)
+                    .map(ListedKey::folder)
+                    .toList();
+            return Future.succeededFuture(new LanePage(items, false, List.of()));
+        }
+
+        @Override
+        public Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis) {
+            held |= mark.step() == SnapshotMark.Step.HOLD;
+            return Future.succeededFuture(new SnapshotMark.Answer(false, 0));
         }
     }
 

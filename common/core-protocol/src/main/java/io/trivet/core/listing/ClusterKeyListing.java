@@ -93,10 +93,13 @@ public final class ClusterKeyListing implements KeyListing {
         private final long deadline;
         private final long id = random.getAsLong() | 1;
         private final Map<Lane, List<Integer>> lanes = byLane(allPartitions());
+        private final PageMerger measured;
+        private boolean isMeasured;
 
         SnapshotAttempt(Query query, long deadline) {
             this.query = query;
             this.deadline = deadline;
+            this.measured = new PageMerger(query);
         }
 
         void run(Promise<Page> done) {
@@ -104,13 +107,15 @@ public final class ClusterKeyListing implements KeyListing {
             markAll(Step.MARK)
                     .compose(first -> FutureSequence.repeat(
                             Step.MARK, step -> markAll(step).compose(answers -> nextStep(step, answers))))
-                    .compose(unchanged -> FutureSequence.repeat(query.span(), rest -> addPage(rest, all)))
+                    .compose(unchanged -> FutureSequence.repeat(query.span(), rest -> addPage(rest, all, true)))
                     .andThen(result -> markAll(Step.END))
                     .onComplete(listed -> done.complete(all.page()), cause -> retry(done));
         }
 
         private void retry(Promise<Page> done) {
-            if (scheduler.nowMillis() + MAX_MARK_DELAY_MILLIS < deadline
+            if (measured.page().more()) {
+                done.complete(Page.TOO_LARGE);
+            } else if (scheduler.nowMillis() + MAX_MARK_DELAY_MILLIS < deadline
                     && allPartitions().stream().noneMatch(search::isUnavailable)) {
                 scheduler.schedule(RETRY_DELAY_MILLIS, () -> new SnapshotAttempt(query, deadline).run(done));
             } else {
@@ -122,12 +127,21 @@ public final class ClusterKeyListing implements KeyListing {
         private Future<Optional<Step>> nextStep(Step last, List<Answer> answers) {
             if (answers.stream().allMatch(Answer::unchanged)) {
                 return Future.succeededFuture(Optional.empty());
+            } else if (!isMeasured) {
+                return requireFit().map(Optional.of(Step.MARK));
             }
             long restMillis = answers.stream().mapToLong(Answer::restMillis).reduce(0, Math::max);
             long delayMillis = last == Step.HOLD ? MARK_DELAY_MILLIS : Math.min(restMillis, MAX_MARK_DELAY_MILLIS);
             return scheduler.nowMillis() + delayMillis >= deadline
                     ? Future.failedFuture("the keys keep changing")
                     : scheduler.delay(delayMillis).map(Optional.of(restMillis == 0 ? Step.HOLD : Step.MARK));
+        }
+
+        /** A snapshot that is too large must not hold any writes. A plain list without values tells its size. */
+        private Future<Void> requireFit() {
+            isMeasured = true;
+            return FutureSequence.repeat(query.span(), rest -> addPage(rest, measured, false))
+                    .expecting(listed -> !measured.page().more());
         }
 
         private Future<List<Answer>> markAll(Step step) {
@@ -143,10 +157,10 @@ public final class ClusterKeyListing implements KeyListing {
             return Future.all(answers).map(done -> done.list());
         }
 
-        private Future<Optional<KeySpan>> addPage(KeySpan rest, PageMerger all) {
+        private Future<Optional<KeySpan>> addPage(KeySpan rest, PageMerger all, boolean marked) {
             int limit = Math.min(query.limit(), SNAPSHOT_PAGE_KEYS);
-            Query next = new Query(rest, limit, query.values(), query.bytes(), true, query.timeoutMillis());
-            return page(next, deadline, id).map(page -> {
+            Query next = new Query(rest, limit, marked && query.values(), query.bytes(), marked, query.timeoutMillis());
+            return page(next, deadline, marked ? id : LaneQuery.NO_SNAPSHOT).map(page -> {
                 all.add(new LanePage(page.items(), false, List.of()));
                 List<ListedKey> items = page.items();
                 return page.more() && !all.page().more()

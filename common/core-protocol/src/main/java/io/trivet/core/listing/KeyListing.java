@@ -33,6 +33,9 @@ public interface KeyListing {
     record Page(List<ListedKey> items, boolean more) {
         public static final Page EMPTY = new Page(List.of(), false);
 
+        /** Only a snapshot may be empty and still set {@code more}. */
+        public static final Page TOO_LARGE = new Page(List.of(), true);
+
         public Page {
             items = List.copyOf(items);
         }

@@ -93,6 +93,7 @@ public final class RequestQueue {
             RENEWAL,
             RENEWAL_BATCH,
             PAGE,
+            SNAPSHOT,
             /** The limit on watchers bounds these reads, so they need no place. */
             LONG_POLL
         }

@@ -5,8 +5,8 @@ import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
-import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.RoundTrips;
@@ -59,8 +59,9 @@ public final class ClusterCalls {
      * @param requests admits every request for keys
      * @param bulk for requests with many operations, and for the reads of long polls
      * @param transfers for large values and pages. It is apart from {@code bulk}, because batches need both.
+     * @param snapshots they can wait long for busy keys, so their latency says nothing about the load
      */
-    public record Queues(RequestQueue requests, RequestQueue bulk, RequestQueue transfers) {}
+    public record Queues(RequestQueue requests, RequestQueue bulk, RequestQueue transfers, RequestQueue snapshots) {}
 
     public ClusterCalls(Backend backend, Queues queues, RequestMemory memory, Scheduler scheduler) {
         this.backend = backend;
@@ -220,11 +221,12 @@ public final class ClusterCalls {
     /** Most snapshots are small, so the first attempt reserves only the memory of a page. */
     Future<Page> snapshot(Caller caller, KeySpan span, boolean values, int maxKeys, int maxBytes, long timeoutMillis) {
         long deadline = scheduler.nowMillis() + timeoutMillis;
-        BiFunction<Integer, Integer, Future<Page>> attempt = (keys, bytes) -> page(
+        BiFunction<Integer, Integer, Future<Page>> attempt = (keys, bytes) -> transfer(
                 caller,
+                new Work(Work.Kind.SNAPSHOT, OPERATIONS_PER_PAGE, bytes / 2, 0),
                 bytes,
-                deadline - scheduler.nowMillis(),
-                left -> backend.listing().page(new KeyListing.Query(span, keys, values, bytes, true, left)));
+                deadline,
+                turn -> backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft())));
         int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
         return attempt.apply(1 + smallBytes / BYTES_PER_LISTED_KEY, smallBytes)
                 .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));
@@ -240,7 +242,8 @@ public final class ClusterCalls {
             caller.turn().leave();
         }
         long timeoutMillis = Math.max(1, deadline - scheduler.nowMillis());
-        return queues.transfers.run(
+        RequestQueue queue = work.kind() == Work.Kind.SNAPSHOT ? queues.snapshots : queues.transfers;
+        return queue.run(
                 caller,
                 work,
                 timeoutMillis,

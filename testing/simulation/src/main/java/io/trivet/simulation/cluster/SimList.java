@@ -76,14 +76,14 @@ final class SimList implements ListingTransport {
         cluster.time().schedule(timeoutMillis + 1, () -> page.tryFail("the gateway does not answer"));
         return page.future().transform(result -> {
             cluster.trace().add(() -> "list at " + gateway + " ends: " + result);
-            if (result.succeeded()) {
+            if (result.failed()) {
+                cluster.counters().failed++;
+            } else if (!snapshot || !result.result().equals(Page.TOO_LARGE)) {
                 record(result.result(), span.order());
                 if (snapshot && !results.isEmpty()) {
                     cluster.counters().snapshots++;
                     cluster.transactions().ifPresent(all -> all.addSnapshot(invoked, cluster.nowMicros(), results));
                 }
-            } else {
-                cluster.counters().failed++;
             }
             reads.values().forEach(number -> cluster.history().finish(number, CallResult.FAILED, cluster.nowMicros()));
             return Future.succeededFuture();
