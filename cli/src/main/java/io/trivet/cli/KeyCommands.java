@@ -280,7 +280,10 @@ final class KeyCommands {
                 streams.tell("Keys that would be deleted: " + listed + ". Nothing was changed.");
                 return 0;
             }
-            streams.tellPerson("Deleting the keys that start with '" + PrintableText.line(key) + "' ...");
+            String from = range.start == null ? "" : "', from '" + range.start;
+            String below = range.end == null ? "" : "', below '" + range.end;
+            String selected = PrintableText.line(key + from + below);
+            streams.tellPerson("Deleting the keys that start with '" + selected + "' ...");
             long deleted = client.deletePrefix(key, range.start, range.end).await();
             return done(JsonObject.of("prefix", key, "deleted", deleted), "Deleted keys: " + deleted + ".");
         }

@@ -4,9 +4,9 @@ import picocli.CommandLine.Option;
 
 /** Narrows the keys of a prefix. */
 final class RangeOptions {
-    @Option(names = "--start", paramLabel = "KEY", description = "Skips the keys below this one.")
+    @Option(names = "--start", paramLabel = "KEY", description = "Skips the keys below this whole key.")
     String start;
 
-    @Option(names = "--end", paramLabel = "KEY", description = "Skips this key, and those above it.")
+    @Option(names = "--end", paramLabel = "KEY", description = "Skips this whole key, and those above.")
     String end;
 }

@@ -1776,12 +1776,12 @@ components:
     Start:
       name: start
       in: query
-      description: Only this key and those above it
+      description: Only this whole key and those above it. In a deletion, it must start with the prefix.
       schema: { type: string, minLength: 1 }
     End:
       name: end
       in: query
-      description: Only the keys below this one
+      description: Only the keys below this whole key. In a deletion, it must start with the prefix.
       schema: { type: string, minLength: 1 }
     After:
       name: after

@@ -156,6 +156,15 @@ class ListKeysEndpointTest {
         SERVER.delete("/v1/kv?prefix=k&end=").problem(400, "malformed-key");
     }
 
+    @Test
+    void aBoundWithoutThePrefixDeletesNothing() {
+        store(1);
+
+        SERVER.delete("/v1/kv?prefix=k&start=200").problem(400, "malformed-parameter");
+        SERVER.delete("/v1/kv?prefix=k&end=z").problem(400, "malformed-parameter");
+        SERVER.get("/v1/kv/k100").is(200);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"consistency=snapshot", "start=a", "end=a", "reverse=true", "delimiter=/"})
     void newOptionsNeedTheSecondClusterVersion(String query) {

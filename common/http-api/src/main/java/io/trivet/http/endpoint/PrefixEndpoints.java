@@ -58,6 +58,12 @@ public final class PrefixEndpoints {
                         "'prefix' is required, and must not be empty. Nothing was changed.")));
         request.caller().require(prefix, new Action.Delete());
         Walk walk = new Walk(request, MAX_DELETED_KEYS);
+        List<Bytes> bounds = List.of(walk.span.start(), walk.span.end());
+        if (bounds.stream().anyMatch(bound -> !bound.isEmpty() && !bound.startsWith(prefix))) {
+            throw new ProblemException(
+                    ProblemType.MALFORMED_PARAMETER,
+                    "'start' and 'end' must be whole keys that start with the prefix. Nothing was changed.");
+        }
         return service.calls()
                 .withOperations(
                         request.caller(),
