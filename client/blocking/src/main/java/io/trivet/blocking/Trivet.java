@@ -246,6 +246,9 @@ public final class Trivet implements AutoCloseable {
 
     /** Lists keys with other options. The limit is the size of each page. */
     public Iterable<KeyValue> list(String prefix, ListOptions options) {
+        if (options.getDelimiter() != null) {
+            throw new IllegalArgumentException("list() cannot return folders. Use page() with a delimiter.");
+        }
         ListOptions first = new ListOptions(options);
         return () -> new KeyIterator(calls, prefix, new ListOptions(first));
     }

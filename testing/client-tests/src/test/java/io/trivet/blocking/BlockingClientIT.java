@@ -99,6 +99,7 @@ class BlockingClientIT {
                 names(new ListOptions().setLimit(1).setReverse(true)));
         assertEquals(List.of("t/b/", "t/c/", "t/a", "t/b0"), names(new ListOptions().setSnapshot(true)));
         assertEquals(List.of("t/b/"), names(new ListOptions().setRange("t/b/5", "t/b0")));
+        assertThrows(IllegalArgumentException.class, () -> trivet.list("t/", new ListOptions().setDelimiter("/")));
         assertEquals(101, trivet.deletePrefix("t/", "t/b/", "t/b0"));
         assertEquals(2, trivet.count("t/", "t/b", null));
         assertEquals(List.of("t/c/", "t/a", "t/b0"), names(new ListOptions()));

@@ -40,6 +40,7 @@ final class WatchLoop {
     /** Bounds the work of one step, which runs on the event loop. */
     private static final int MAX_CHANGES = 256;
 
+    private static final long MIN_PAUSE_MILLIS = 100;
     private static final int PAGE_KEYS = 500;
     private static final Map<String, Type> CHANGES =
             Map.of("put", Type.PUT, "delete", Type.DELETE, "expire", Type.EXPIRE);
@@ -59,6 +60,7 @@ final class WatchLoop {
     private boolean ready;
     private int failures;
     private int unreadableStreams;
+    private long lastListMillis;
 
     /** Receives the events on the client's event loop. The loop waits for each returned future. */
     interface Sink {
@@ -89,7 +91,7 @@ final class WatchLoop {
         listsAfterGap = options.isExisting();
         uri = new RequestUri("/v1/watch")
                 .with("prefix", prefix)
-                .with("values", Boolean.toString(values))
+                .with("values", Boolean.toString(values && !sink.wantsSnapshots()))
                 .with("heartbeat", WatchConnection.HEARTBEAT_MILLIS + "ms")
                 .toString();
     }
@@ -188,11 +190,22 @@ final class WatchLoop {
         if (changes.isEmpty()) {
             return handleControl(frames.remove());
         } else if (sink.wantsSnapshots()) {
-            // The next list includes all changes that have arrived.
-            frames.removeIf(frame -> CHANGES.containsKey(frame.name()));
-            return ready ? listAll() : Future.succeededFuture();
+            return ready ? listAfterPause(frames) : Future.succeededFuture();
         }
         return ready || lastId != null ? sink.onChanges(changes) : Future.succeededFuture();
+    }
+
+    /** The pause collects further changes, and spreads the lists of many clients. */
+    private Future<Void> listAfterPause(Queue<Frame> frames) {
+        long millis = Math.max(MIN_PAUSE_MILLIS, Math.min(lastListMillis, MAX_RETRY_MILLIS));
+        Promise<Void> paused = Promise.promise();
+        client.context().setTimer(ThreadLocalRandom.current().nextLong(millis, 2 * millis), id -> paused.complete());
+        return paused.future().compose(elapsed -> {
+            // The list includes all changes that have arrived.
+            frames.removeIf(frame -> CHANGES.containsKey(frame.name()));
+            long start = System.nanoTime();
+            return listAll().andThen(listed -> lastListMillis = (System.nanoTime() - start) / 1_000_000);
+        });
     }
 
     private static <T> T parse(Frame frame, Function<JsonObject, T> reader) {
