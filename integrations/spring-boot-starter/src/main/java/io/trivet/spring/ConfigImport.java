@@ -66,6 +66,7 @@ final class ConfigImport
         try (Trivet trivet = resource.properties.toBuilder().build()) {
             Iterable<KeyValue> entries = preferSnapshot(
                     log,
+                    true,
                     snapshot -> snapshot
                             ? trivet.page(resource.prefix, new ListOptions().setSnapshot(true))
                                     .entries()
@@ -88,12 +89,12 @@ final class ConfigImport
     }
 
     /** A cluster has no snapshots before its upgrade from 1.0 is finalized, and none of very many keys. */
-    static <T> T preferSnapshot(Log log, Function<Boolean, T> read) {
+    static <T> T preferSnapshot(Log log, boolean atStart, Function<Boolean, T> read) {
         try {
             return read.apply(true);
         } catch (TrivetException failure) {
-            if (!List.of("unknown-parameter", "upgrade-not-finalized", "content-too-large")
-                    .contains(failure.type())) {
+            List<String> refusals = List.of("unknown-parameter", "upgrade-not-finalized", "content-too-large");
+            if (!refusals.contains(failure.type()) && !(atStart && failure.status() == 503)) {
                 throw failure;
             }
             log.warn("The properties of one transaction may arrive separately. " + failure.getMessage());

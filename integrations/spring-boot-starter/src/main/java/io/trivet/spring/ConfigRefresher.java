@@ -81,7 +81,7 @@ final class ConfigRefresher implements SmartLifecycle {
 
     private void follow(PrefixPropertySource imported) {
         try (BlockingView view = ConfigImport.preferSnapshot(
-                LOG, snapshots -> trivet.view(imported.prefix(), new ViewOptions().setSnapshots(snapshots)))) {
+                LOG, false, snapshots -> trivet.view(imported.prefix(), new ViewOptions().setSnapshots(snapshots)))) {
             failing.remove(imported.getName());
             refresh(imported, view);
             view.onChange((key, state) -> {

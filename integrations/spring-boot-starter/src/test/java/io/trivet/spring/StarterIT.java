@@ -37,17 +37,26 @@ class StarterIT {
 
     @Test
     void importsAPlainListIfTheClusterRefusesASnapshot() throws IOException {
+        assertImportsAPlainListAfter(409, "upgrade-not-finalized");
+    }
+
+    @Test
+    void importsAPlainListIfTheKeysAreTooBusy() throws IOException {
+        assertImportsAPlainListAfter(503, "unavailable");
+    }
+
+    private static void assertImportsAPlainListAfter(int status, String type) throws IOException {
         List<Boolean> askedForSnapshot = new CopyOnWriteArrayList<>();
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         node.createContext("/v1/kv", exchange -> {
             boolean snapshot = exchange.getRequestURI().getQuery().contains("consistency=snapshot");
             askedForSnapshot.add(snapshot);
             String body = snapshot
-                    ? "{'type': 'urn:trivet:problem:upgrade-not-finalized', 'status': 409, 'detail': 'Not yet.'}"
+                    ? "{'type': 'urn:trivet:problem:" + type + "', 'status': " + status + ", 'detail': 'Not yet.'}"
                     : "{'keys': [{'key': 'config/colour', 'etag': 'e', 'version': 1, 'value': {'text': 'red'}}]}";
             exchange.getResponseHeaders()
                     .set("Content-Type", snapshot ? "application/problem+json" : "application/json");
-            exchange.sendResponseHeaders(snapshot ? 409 : 200, body.length());
+            exchange.sendResponseHeaders(snapshot ? status : 200, body.length());
             exchange.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
@@ -57,6 +66,7 @@ class StarterIT {
                 Object.class,
                 "--spring.main.web-application-type=none",
                 "--trivet.url=http://127.0.0.1:" + node.getAddress().getPort(),
+                "--trivet.timeout=3s",
                 "--spring.config.import=trivet:config/")) {
             assertEquals("red", context.getEnvironment().getProperty("colour"));
             assertEquals(
