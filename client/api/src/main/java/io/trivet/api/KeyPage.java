@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * One page of a list.
  *
- * @param entries the keys in byte order
+ * @param entries the keys in byte order, or in reverse if you asked for that
  * @param next the argument of {@link ListOptions#setAfter} for the next page; empty on the last page
  * @param folders their names include the prefix and the {@link ListOptions#setDelimiter delimiter}
  */
