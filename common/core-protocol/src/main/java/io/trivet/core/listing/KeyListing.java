@@ -21,7 +21,7 @@ public interface KeyListing {
      *
      * @param values whether to include values
      * @param bytes the approximate size limit of the page
-     * @param snapshot whether the page shows one moment. It then sets {@code more} only if the keys exceed a limit.
+     * @param snapshot whether the page shows one moment. Then {@code more} means too large, even without any items.
      */
     record Query(KeySpan span, int limit, boolean values, int bytes, boolean snapshot, long timeoutMillis) {}
 
@@ -32,8 +32,6 @@ public interface KeyListing {
      */
     record Page(List<ListedKey> items, boolean more) {
         public static final Page EMPTY = new Page(List.of(), false);
-
-        /** Only a snapshot may be empty and still set {@code more}. */
         public static final Page TOO_LARGE = new Page(List.of(), true);
 
         public Page {

@@ -9,16 +9,13 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.Operation.Action.OnLock;
-import io.trivet.core.data.Operation.Action.Touch;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,13 +166,12 @@ final class LaneSnapshots {
                     && SharedKeyRules.conflicts(expired.clock().shared(), 0) == 0;
         }
 
-        /** Drops the largest mark. Among equal marks, that is the oldest, whose gateway may have died. */
+        /** The oldest mark is likely to belong to a gateway that has died. */
         private void count(long more) {
             bytes += more;
             totalBytes += more;
             while (totalBytes > MAX_BYTES) {
-                Mark largest = Collections.max(marks.values(), Comparator.comparingLong(mark -> mark.bytes));
-                drop(largest.query.snapshotId());
+                drop(marks.keySet().iterator().next());
             }
         }
 
@@ -183,8 +179,8 @@ final class LaneSnapshots {
         @Override
         public Optional<Future<Void>> holdOn(Operation operation) {
             // A reader must not cost an owner its lock or key (N7).
-            boolean mayRenew = operation.action() instanceof OnLock || operation.action() instanceof Touch;
-            if (mayRenew && scheduler.nowMillis() - holdStart >= envOf(leaders).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
+            boolean renews = operation.action() instanceof Action.OnLock || operation.action() instanceof Action.Touch;
+            if (renews && scheduler.nowMillis() - holdStart >= envOf(leaders).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
                 return Optional.empty();
             }
             boolean isNewWrite = operation.action() instanceof TransactionStep.WriteIntent claim
@@ -199,16 +195,12 @@ final class LaneSnapshots {
         @Override
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();
+            long millis = envOf(leaders).blockedMillis();
             return knownRow(key)
                     .filter(row -> row.state().isExpired(now))
                     .filter(expired -> next.state().intent().isEmpty())
                     .flatMap(expired -> currentHold())
-                    .map(this::shorten);
-        }
-
-        private Future<Void> shorten(Future<Void> hold) {
-            Future<Void> limit = scheduler.delay(envOf(leaders).blockedMillis());
-            return Future.any(hold, limit).mapEmpty();
+                    .map(hold -> Future.any(hold, scheduler.delay(millis)).<Void>mapEmpty());
         }
 
         private Optional<Future<Void>> currentHold() {

@@ -55,11 +55,11 @@ final class ListMutants {
             Mutant.of(
                     "N7: a snapshot holds renewals like other writes",
                     Scenario.RENEWAL_DURING_HOLD,
-                    in("LaneSnapshots").replace("mayRenew &&", "false &&")),
+                    in("LaneSnapshots").replace("renews &&", "false &&")),
             Mutant.of(
                     "N8: an expiry waits for the whole hold",
                     Scenario.EXPIRY_DURING_HOLD,
-                    in("LaneSnapshots").remove(".map(this::shorten)")));
+                    in("LaneSnapshots").replace("envOf(leaders).blockedMillis()", "MAX_HOLD_MILLIS")));
 
     /** Only runs with transactions check that the reads of a snapshot have one moment. */
     static final List<Mutant> ACROSS_KEYS = List.of(
