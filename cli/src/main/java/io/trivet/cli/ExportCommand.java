@@ -34,14 +34,25 @@ class ExportCommand extends ClientCommand {
 
     @Override
     int run() {
-        streams.printUnescaped("[\n" + String.join(",\n", readEntries().values()) + "\n]");
+        streams.printUnescaped("[\n" + String.join(",\n", preferSnapshot().values()) + "\n]");
         return 0;
     }
 
+    private Map<String, String> preferSnapshot() {
+        try {
+            return readEntries(new ListOptions().setSnapshot(true));
+        } catch (TrivetException failure) {
+            if (!Set.of(400, 409, 413).contains(failure.status())) {
+                throw failure;
+            }
+            streams.tell("The cluster has refused a snapshot, so the export may show half a transaction.");
+            return readEntries(new ListOptions());
+        }
+    }
+
     /** Leaves out the keys that expire, because a copy of a lock or an owned key would have no owner. */
-    Map<String, String> readEntries() {
+    Map<String, String> readEntries(ListOptions list) {
         Map<String, String> entries = new LinkedHashMap<>();
-        ListOptions list = new ListOptions();
         long listed = ListKeysCommand.forEachKey(client, prefix, list, Long.MAX_VALUE, folder -> {}, entry -> {
             if (entry.expiresAt().isEmpty()) {
                 String key = entry.key().substring(prefix.length());
@@ -85,7 +96,7 @@ class ExportCommand extends ClientCommand {
                         + " 'app' also covers 'apple'. Nothing was changed.");
             }
             JsonArray input = readInput();
-            Map<String, String> stored = readEntries();
+            Map<String, String> stored = readEntries(new ListOptions());
             Batch batch = client.batch();
             input.forEach(entry -> putIfChanged(entry, stored, batch));
             stored.forEach((key, old) -> {
