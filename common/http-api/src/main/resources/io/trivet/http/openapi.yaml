@@ -2159,7 +2159,7 @@ components:
       description: |
         The sum would pass `min` or `max` (`limit-exceeded`), or the value or the sum is not a 64-bit decimal integer
         (`not-a-number`). Nothing was changed. If a counter at its limit expires, `Retry-After` says when.
-        Until the upgrade from 1.0 is finalized, `min` gets `command-refused`.
+        Until the upgrade from 1.0 is finalized, `min` gets `upgrade-not-finalized`.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2191,7 +2191,7 @@ components:
             type: urn:trivet:problem:upgrade-not-finalized
             title: Upgrade not finalized
             status: 409
-            detail: Snapshots, ranges and folders need 'trivet upgrade finalize'. Nothing was changed.
+            detail: The cluster cannot serve snapshots, ranges and folders yet. Nothing was changed. Run 'trivet upgrade finalize'.
     TooLarge:
       description: The request body or the snapshot is too large. Nothing was changed.
       content:

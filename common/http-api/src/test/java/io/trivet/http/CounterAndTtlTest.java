@@ -119,8 +119,8 @@ class CounterAndTtlTest {
     void noLeaderGetsAMinimumBeforeTheUpgradeIsFinalized() {
         SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
         String body = "{'operations':[{'op':'increment','key':'n','min':0}]}".replace('\'', '"');
-        SERVER.post("/v1/kv/n?increment=1&min=0").problem(409, "command-refused");
-        SERVER.call("POST", "/v1/txn", body).problem(409, "command-refused");
+        SERVER.post("/v1/kv/n?increment=1&min=0").problem(409, "upgrade-not-finalized");
+        SERVER.call("POST", "/v1/txn", body).problem(409, "upgrade-not-finalized");
         JsonObject batch = SERVER.call("POST", "/v1/batch", body).json();
         assertEquals(409, batch.getJsonArray("results").getJsonObject(0).getInteger("status"));
         SERVER.post("/v1/kv/n?increment=1").is(201);

@@ -143,15 +143,13 @@ public final class KeyValueService {
     /** Until the upgrade is finalized, a leader may be unable to read an increment with a minimum. */
     public void requireSupported(Action action) {
         if (action instanceof Action.Increment increment
-                && increment.hasMin()
-                && ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
-            throw new ProblemException(
-                    ProblemType.COMMAND_REFUSED,
-                    "The cluster cannot check 'min' yet. Nothing was changed. Run 'trivet upgrade finalize'.");
-        }
-    }
+                && increment.hasMin()) { requireFinalized("'min'"); } }
 
-    /** Reads at the consistency level that the request asks for. */
+private void requireFinalized(String feature) {
+if (ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
+throw new ProblemException(ProblemType.UPGRADE_NOT_FINALIZED, "The cluster cannot serve " + feature + " yet. Nothing was changed. Run 'trivet upgrade finalize'."); } }
+
+/** Reads at the consistency level that the request asks for. */
     public Future<ReadResponse> read(Bytes key, ApiRequest request) {
         request.caller().requireRead(key);
         long timeoutMillis = timeoutMillis(request);
@@ -229,10 +227,7 @@ public final class KeyValueService {
 
     private void requireList(Caller caller, KeySpan span, boolean extended) {
         caller.requireList(span.prefix());
-        if (extended && ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
-            throw new ProblemException(
-                    ProblemType.UPGRADE_NOT_FINALIZED,
-                    "Snapshots, ranges and folders need 'trivet upgrade finalize'. Nothing was changed.");
+        if (extended) { requireFinalized("snapshots, ranges and folders");
         }
     }
 }
