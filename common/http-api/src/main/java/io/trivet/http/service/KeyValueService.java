@@ -142,14 +142,21 @@ public final class KeyValueService {
 
     /** Until the upgrade is finalized, a leader may be unable to read an increment with a minimum. */
     public void requireSupported(Action action) {
-        if (action instanceof Action.Increment increment
-                && increment.hasMin()) { requireFinalized("'min'"); } }
+        if (action instanceof Action.Increment increment && increment.hasMin()) {
+            requireFinalized("'min'");
+        }
+    }
 
-private void requireFinalized(String feature) {
-if (ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
-throw new ProblemException(ProblemType.UPGRADE_NOT_FINALIZED, "The cluster cannot serve " + feature + " yet. Nothing was changed. Run 'trivet upgrade finalize'."); } }
+    private void requireFinalized(String feature) {
+        if (ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
+            throw new ProblemException(
+                    ProblemType.UPGRADE_NOT_FINALIZED,
+                    "The cluster cannot serve " + feature
+                            + " yet. Nothing was changed. Run 'trivet upgrade finalize'.");
+        }
+    }
 
-/** Reads at the consistency level that the request asks for. */
+    /** Reads at the consistency level that the request asks for. */
     public Future<ReadResponse> read(Bytes key, ApiRequest request) {
         request.caller().requireRead(key);
         long timeoutMillis = timeoutMillis(request);
@@ -227,7 +234,8 @@ throw new ProblemException(ProblemType.UPGRADE_NOT_FINALIZED, "The cluster canno
 
     private void requireList(Caller caller, KeySpan span, boolean extended) {
         caller.requireList(span.prefix());
-        if (extended) { requireFinalized("snapshots, ranges and folders");
+        if (extended) {
+            requireFinalized("snapshots, ranges and folders");
         }
     }
 }
