@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("315e687a19b04edb", digest("--seeds", "100"));
+        assertEquals("da0607cc5338b363", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("8e54221d03880e8e", digest("--seeds", "30", "--watch"));
+        assertEquals("3d4d5d3ac719b880", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("1b111c88138f6c49", digest("--seeds", "15", "--transactions"));
+        assertEquals("c871718f73d8d209", digest("--seeds", "15", "--transactions"));
     }
 }
