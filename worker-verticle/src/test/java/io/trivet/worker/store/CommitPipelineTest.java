@@ -144,14 +144,14 @@ class CommitPipelineTest {
     @Test
     void statementsAreBounded() {
         List<ReplicaStorage.Write> writes = new ArrayList<>();
-        for (int i = 0; i < 600; i++) {
+        for (int i = 0; i < 1_200; i++) {
             writes.add(write(P, entry("key-" + i, 1, 1, "v")));
         }
         long before = store.store().commitCount();
         together(writes.toArray(ReplicaStorage.Write[]::new)).forEach(Waits::await);
         assertEquals(before + 3, store.store().commitCount());
         PostgresStore.Stats stats = store.store().stats();
-        assertEquals(600, stats.rows());
+        assertEquals(1_200, stats.rows());
         assertTrue(stats.totalCommitMicros() > stats.lastCommitMicros());
     }
 
