@@ -64,7 +64,7 @@ class ExportCommand extends ClientCommand {
             }
         });
         if (listed > entries.size()) {
-            streams.tell("Keys that were left out because they expire: " + (listed - entries.size()) + ".");
+            streams.tell("Stored keys that count as absent because they expire: " + (listed - entries.size()) + ".");
         }
         return entries;
     }

@@ -267,6 +267,7 @@ final class KeyCommands {
                 throw CliFailure.usage(
                         "--prefix must not be empty, and takes neither --if-match nor --idempotency-key.");
             }
+            range.requireWithin(key);
             if (dryRun) {
                 ListOptions withoutValues = new ListOptions().setValues(false).setRange(range.start, range.end);
                 long listed =

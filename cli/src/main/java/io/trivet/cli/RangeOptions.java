@@ -9,4 +9,10 @@ final class RangeOptions {
 
     @Option(names = "--end", paramLabel = "KEY", description = "Skips this whole key, and those above.")
     String end;
+
+    void requireWithin(String prefix) {
+        if (start != null && !start.startsWith(prefix) || end != null && !end.startsWith(prefix)) {
+            throw CliFailure.usage("--start and --end must start with the prefix. Nothing was changed.");
+        }
+    }
 }

@@ -35,7 +35,7 @@ public record ServerSettings(
         FailureDetectionSettings detection) {
     public static final Setting<Optional<Long>> MEMORY = Setting.optional(
             "MEMORY",
-            SettingType.SIZE.where(size -> size >= 512 << 20, "a size of at least 512MiB"),
+            SettingType.SIZE.where(size -> size >= 512 << 20, "a whole number of MiB or GiB, at least 512MiB"),
             "The memory for this node and its own PostgreSQL. The heap, the caches and PostgreSQL's buffers"
                     + " [follow from it](../how-to/size.md#memory)."
                     + " The default is the limit of the container or service.");
