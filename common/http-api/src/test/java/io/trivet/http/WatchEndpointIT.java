@@ -55,8 +55,8 @@ class WatchEndpointIT {
             JsonObject listed = new JsonObject(SERVER.get("/v1/kv").text())
                     .getJsonArray("keys")
                     .getJsonObject(0);
-        // Only lists have this field.
-        listed.remove("fencing_number");
+            // Only lists have this field.
+            listed.remove("fencing_number");
             assertEquals(listed, received);
             assertEquals(written.header("etag").orElseThrow(), received.getString("etag"));
         }
