@@ -100,9 +100,9 @@ public final class RowArena {
     }
 
     void put(long owner, Bytes key, byte[] row) {
-        remove(owner, key);
-        int length = HEADER_BYTES + key.length() + row.length;
         int bucket = bucket(owner, key);
+        removeAt(find(bucket, owner, key), key);
+        int length = HEADER_BYTES + key.length() + row.length;
         if (length > segmentBytes || isFull(bucket)) {
             return;
         }
@@ -118,11 +118,14 @@ public final class RowArena {
     }
 
     boolean contains(long owner, Bytes key) {
-        return find(owner, key) != NO_ADDRESS;
+        return find(bucket(owner, key), owner, key) != NO_ADDRESS;
     }
 
     Optional<byte[]> remove(long owner, Bytes key) {
-        long address = find(owner, key);
+        return removeAt(find(bucket(owner, key), owner, key), key);
+    }
+
+    private Optional<byte[]> removeAt(long address, Bytes key) {
         if (address == NO_ADDRESS) {
             return Optional.empty();
         }
@@ -143,8 +146,8 @@ public final class RowArena {
         return entries >= MAX_BUCKET_ENTRIES;
     }
 
-    private long find(long owner, Bytes key) {
-        for (long address = buckets.get(bucket(owner, key)); address != NO_ADDRESS; address = next(address)) {
+    private long find(int bucket, long owner, Bytes key) {
+        for (long address = buckets.get(bucket); address != NO_ADDRESS; address = next(address)) {
             ByteBuffer memory = segment(address).memory;
             int at = (int) address;
             if (memory.getLong(at + OWNER_AT) == owner

@@ -75,7 +75,7 @@ public final class Leader {
 
     /** Runs a read or a step for this worker itself, and waits for intents until the deadline. */
     public Future<OperationOutcome> execute(Bytes key, Operation.Action action, long deadlineMillis) {
-        Operation operation = new Operation(OperationId.NONE, key, action, Precondition.NONE, 0, 0, OperationId.NONE);
+        Operation operation = ownOperation(key, action);
         return execute(new OperationRequest(leadership.partition(), operation, false, false, deadlineMillis, 0))
                 .compose(response -> response.outcome().equals(Rejected.BLOCKED)
                         ? execute(key, action, deadlineMillis)
@@ -84,8 +84,11 @@ public final class Leader {
 
     /** Treats the key's intent as if it blocked a read. */
     public void abortIntentWhenOverdue(Bytes key) {
-        Operation.Action read = new Operation.Action.Get();
-        intents.onBlocked(new Operation(OperationId.NONE, key, read, Precondition.NONE, 0, 0, OperationId.NONE));
+        intents.onBlocked(ownOperation(key, new Operation.Action.Get()));
+    }
+
+    private static Operation ownOperation(Bytes key, Operation.Action action) {
+        return new Operation(OperationId.NONE, key, action, Precondition.NONE, 0, 0, OperationId.NONE);
     }
 
     /** Returns empty unless this cluster is a linked site. */
