@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("da0607cc5338b363", digest("--seeds", "100"));
+        assertEquals("9f6c9a099d6125b1", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("3d4d5d3ac719b880", digest("--seeds", "30", "--watch"));
+        assertEquals("ee22ceb95e43f518", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("c871718f73d8d209", digest("--seeds", "15", "--transactions"));
+        assertEquals("72b5824c128c56a2", digest("--seeds", "15", "--transactions"));
     }
 }

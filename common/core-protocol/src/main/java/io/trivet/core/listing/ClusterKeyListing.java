@@ -25,13 +25,13 @@ import java.util.stream.IntStream;
  */
 public final class ClusterKeyListing implements KeyListing {
     private static final long RETRY_DELAY_MILLIS = 25;
+    private static final int WAIT_PER_PAUSE = 16;
 
     /** Only a lost message needs a repeat, because the search notices a failed leader. */
     private static final long FIRST_REPEAT_MILLIS = 1_500;
 
     private static final long MARK_DELAY_MILLIS = 2;
     private static final long MAX_MARK_DELAY_MILLIS = 50;
-    private static final int SNAPSHOT_PAGE_KEYS = 2_000;
 
     private final ListingTransport transport;
     private final Scheduler scheduler;
@@ -53,7 +53,7 @@ public final class ClusterKeyListing implements KeyListing {
         }
         long deadline = scheduler.nowMillis() + query.timeoutMillis();
         return query.snapshot()
-                ? Future.future(new SnapshotAttempt(query, deadline)::run)
+                ? Future.future(new SnapshotAttempt(query, deadline, false)::run)
                 : page(query, deadline, LaneQuery.NO_SNAPSHOT);
     }
 
@@ -94,9 +94,10 @@ public final class ClusterKeyListing implements KeyListing {
         private final long id = random.getAsLong() | 1;
         private final Map<Lane, List<Integer>> lanes = byLane(allPartitions());
         private final PageMerger measured;
-        private boolean isMeasured;
+        private boolean knownToFit;
 
-        SnapshotAttempt(Query query, long deadline) {
+        SnapshotAttempt(Query query, long deadline, boolean knownToFit) {
+            this.knownToFit = knownToFit;
             this.query = query;
             this.deadline = deadline;
             this.measured = new PageMerger(query);
@@ -112,12 +113,14 @@ public final class ClusterKeyListing implements KeyListing {
                     .onComplete(listed -> done.complete(all.page()), cause -> retry(done));
         }
 
+        /** Each attempt costs a search for leaders, so the pauses grow with the time that has passed. */
         private void retry(Promise<Page> done) {
+            long millisLeft = deadline - scheduler.nowMillis();
+            long pauseMillis = RETRY_DELAY_MILLIS + (query.timeoutMillis() - millisLeft) / WAIT_PER_PAUSE;
             if (measured.page().more()) {
                 done.complete(Page.TOO_LARGE);
-            } else if (scheduler.nowMillis() + MAX_MARK_DELAY_MILLIS < deadline
-                    && allPartitions().stream().noneMatch(search::isUnavailable)) {
-                scheduler.schedule(RETRY_DELAY_MILLIS, () -> new SnapshotAttempt(query, deadline).run(done));
+            } else if (pauseMillis < millisLeft && allPartitions().stream().noneMatch(search::isUnavailable)) {
+                scheduler.schedule(pauseMillis, () -> new SnapshotAttempt(query, deadline, knownToFit).run(done));
             } else {
                 done.fail(new UnavailableException("No snapshot: a leader is not ready, or the keys are too busy."));
             }
@@ -127,7 +130,7 @@ public final class ClusterKeyListing implements KeyListing {
         private Future<Optional<Step>> nextStep(Step last, List<Answer> answers) {
             if (answers.stream().allMatch(Answer::unchanged)) {
                 return Future.succeededFuture(Optional.empty());
-            } else if (!isMeasured) {
+            } else if (!knownToFit) {
                 return requireFit().map(Optional.of(Step.MARK));
             }
             long restMillis = answers.stream().mapToLong(Answer::restMillis).reduce(0, Math::max);
@@ -137,11 +140,12 @@ public final class ClusterKeyListing implements KeyListing {
                     : scheduler.delay(delayMillis).map(Optional.of(restMillis == 0 ? Step.HOLD : Step.MARK));
         }
 
-        /** A snapshot that is too large must not hold any writes. A plain list without values tells its size. */
+        /** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
         private Future<Void> requireFit() {
-            isMeasured = true;
+
             return FutureSequence.repeat(query.span(), rest -> addPage(rest, measured, false))
-                    .expecting(listed -> !measured.page().more());
+                    .expecting(listed -> !measured.page().more())
+                    .andThen(result -> knownToFit = result.succeeded());
         }
 
         private Future<List<Answer>> markAll(Step step) {
@@ -160,7 +164,7 @@ public final class ClusterKeyListing implements KeyListing {
         private Future<Optional<KeySpan>> addPage(KeySpan rest, PageMerger all, boolean marked) {
             int limit = Math.min(query.limit(), SNAPSHOT_PAGE_KEYS);
             Query next = new Query(rest, limit, marked && query.values(), query.bytes(), marked, query.timeoutMillis());
-            return page(next, deadline, marked ? id : LaneQuery.NO_SNAPSHOT).map(page -> {
+            return page(next, deadline, marked ? id : LaneQuery.ESTIMATE).map(page -> {
                 all.add(new LanePage(page.items(), false, List.of()));
                 List<ListedKey> items = page.items();
                 return page.more() && !all.page().more()

@@ -9,6 +9,9 @@ import java.util.List;
 /** Lists the keys of the whole cluster by asking the verified leader of each partition. */
 @FunctionalInterface
 public interface KeyListing {
+    /** A snapshot with more keys is read in several pages. */
+    int SNAPSHOT_PAGE_KEYS = 2_000;
+
     /**
      * Returns the next matching keys in order, without deleted or expired keys. A page never skips a key. It may
      * be shorter than the limit, but an empty page must not set {@code more}, or clients would loop. Fails with {@link

@@ -75,10 +75,10 @@ public final class LaneKeyListing {
         return new Scan(replicas.get().orElseThrow(), leaders, request, replaced, scheduler)
                 .list(request.span(), limit, new LinkedHashSet<>(), 1)
                 .compose(page -> confirmLeaderships(leaders.values(), ballots).map(page))
-                .compose(page -> request.snapshotId() == LaneQuery.NO_SNAPSHOT
-                                || snapshots.replacedKeys(request).isPresent()
-                        ? Future.succeededFuture(new LanePage(page.items(), page.hasMore(), skipped))
-                        : Future.failedFuture("the snapshot's mark is lost"));
+                .compose(page ->
+                        !request.needsMark() || snapshots.replacedKeys(request).isPresent()
+                                ? Future.succeededFuture(new LanePage(page.items(), page.hasMore(), skipped))
+                                : Future.failedFuture("the snapshot's mark is lost"));
     }
 
     /** Fails unless each partition has a verified leader in this lane, because only such a leader knows all intents. */
@@ -139,7 +139,9 @@ public final class LaneKeyListing {
         }
 
         private Future<Optional<ListedKey>> read(Bytes key) {
-            if (replaced.containsKey(key)) {
+            if (request.snapshotId() == LaneQuery.ESTIMATE) {
+                return Future.succeededFuture(Optional.empty());
+            } else if (replaced.containsKey(key)) {
                 return Future.succeededFuture(replaced.get(key));
             }
             return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))

@@ -7,6 +7,13 @@ import java.util.List;
 public record LaneQuery(List<Integer> partitions, KeySpan span, int limit, boolean includeValues, long snapshotId) {
     public static final long NO_SNAPSHOT = 0;
 
+    /** Leaves out the keys that would need a read, and so waits for no intent. The ids of snapshots are odd. */
+    public static final long ESTIMATE = 2;
+
+    boolean needsMark() {
+        return snapshotId != NO_SNAPSHOT && snapshotId != ESTIMATE;
+    }
+
     /** Whether the first cluster version can send this query. */
     public boolean isPlain() {
         return span.isPlain() && snapshotId == NO_SNAPSHOT;

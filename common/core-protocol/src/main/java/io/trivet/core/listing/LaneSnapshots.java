@@ -16,6 +16,8 @@ import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -166,29 +168,33 @@ final class LaneSnapshots {
                     && SharedKeyRules.conflicts(expired.clock().shared(), 0) == 0;
         }
 
-        /** The oldest mark is likely to belong to a gateway that has died. */
+        /** One costly snapshot must not end the others. Among equal marks, the oldest is likely to be abandoned. */
         private void count(long more) {
             bytes += more;
             totalBytes += more;
             while (totalBytes > MAX_BYTES) {
-                drop(marks.keySet().iterator().next());
+                Mark largest = Collections.max(marks.values(), Comparator.comparingLong(mark -> mark.bytes));
+                drop(largest.query.snapshotId());
             }
         }
 
-        /** Transactions that already have their anchor among these keys go on, so that their intents end. */
         @Override
         public Optional<Future<Void>> holdOn(Operation operation) {
+            return currentHold().filter(any -> query.span().contains(operation.key()) && mustWait(operation));
+        }
+
+        /** Transactions that already have their anchor among these keys go on, so that their intents end. */
+        private boolean mustWait(Operation operation) {
             // A reader must not cost an owner its lock or key (N7).
             boolean renews = operation.action() instanceof Action.OnLock || operation.action() instanceof Action.Touch;
             if (renews && scheduler.nowMillis() - holdStart >= envOf(leaders).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
-                return Optional.empty();
+                return false;
             }
-            boolean isNewWrite = operation.action() instanceof TransactionStep.WriteIntent claim
+            return operation.action() instanceof TransactionStep.WriteIntent claim
                     ? claim.anchor()
                             .filter(anchor -> query.span().contains(anchor.key()))
                             .isEmpty()
                     : !operation.isRead() && !(operation.action() instanceof TransactionStep);
-            return currentHold().filter(any -> isNewWrite && query.span().contains(operation.key()));
         }
 
         /** An expiry needs no operation. Reads wait behind it, so a long hold would look like a dead leader (N8). */
@@ -196,10 +202,11 @@ final class LaneSnapshots {
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();
             long millis = envOf(leaders).blockedMillis();
-            return knownRow(key)
-                    .filter(row -> row.state().isExpired(now))
-                    .filter(expired -> next.state().intent().isEmpty())
-                    .flatMap(expired -> currentHold())
+            return currentHold()
+                    .filter(any -> next.state().intent().isEmpty())
+                    .filter(any -> knownRow(key)
+                            .filter(row -> row.state().isExpired(now))
+                            .isPresent())
                     .map(hold -> Future.any(hold, scheduler.delay(millis)).<Void>mapEmpty());
         }
 

@@ -5,6 +5,7 @@ import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.GatewayRequest;
@@ -228,7 +229,7 @@ public final class ClusterCalls {
                 deadline,
                 turn -> backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft())));
         int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
-        return attempt.apply(1 + smallBytes / BYTES_PER_LISTED_KEY, smallBytes)
+        return attempt.apply(KeyListing.SNAPSHOT_PAGE_KEYS, smallBytes)
                 .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));
     }
 

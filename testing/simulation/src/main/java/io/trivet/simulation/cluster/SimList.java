@@ -42,6 +42,9 @@ final class SimList implements ListingTransport {
     private final Map<Bytes, Integer> reads = new TreeMap<>();
     private final Map<Bytes, CallResult> results = new TreeMap<>();
 
+    /** Ends a lane's pages early, as large values would. So a snapshot needs several pages. */
+    private int maxLaneKeys;
+
     SimList(SimCluster cluster, SimGateway gateway) {
         this.cluster = cluster;
         this.gateway = gateway;
@@ -54,6 +57,7 @@ final class SimList implements ListingTransport {
         Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
         KeySpan span = new KeySpan(Bytes.EMPTY, bound.get(), bound.get(), random.oneIn(3), Bytes.EMPTY, bound.get());
         boolean snapshot = random.oneIn(2);
+        maxLaneKeys = snapshot && random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;
         long invoked = cluster.nowMicros();
         for (Bytes key : IntStream.range(0, keys)
                 .mapToObj(cluster::key)
@@ -141,7 +145,10 @@ final class SimList implements ListingTransport {
     }
 
     @Override
-    public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
+    public Future<LanePage> list(int worker, LaneQuery asked, long timeoutMillis) {
+        int limit = Math.min(asked.limit(), maxLaneKeys);
+        LaneQuery query =
+                new LaneQuery(asked.partitions(), asked.span(), limit, asked.includeValues(), asked.snapshotId());
         Promise<LanePage> page = Promise.promise();
         cluster.call(
                         gateway.address(),

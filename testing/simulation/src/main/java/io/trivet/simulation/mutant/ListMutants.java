@@ -59,7 +59,11 @@ final class ListMutants {
             Mutant.of(
                     "N8: an expiry waits for the whole hold",
                     Scenario.EXPIRY_DURING_HOLD,
-                    in("LaneSnapshots").replace("envOf(leaders).blockedMillis()", "MAX_HOLD_MILLIS")));
+                    in("LaneSnapshots").replace("envOf(leaders).blockedMillis()", "MAX_HOLD_MILLIS")),
+            Mutant.of(
+                    "N9: the estimate of a snapshot's size waits for intents",
+                    Scenario.ESTIMATE_DURING_INTENT,
+                    in("LaneKeyListing").replace("request.snapshotId() == LaneQuery.ESTIMATE", "false")));
 
     /** Only runs with transactions check that the reads of a snapshot have one moment. */
     static final List<Mutant> ACROSS_KEYS = List.of(

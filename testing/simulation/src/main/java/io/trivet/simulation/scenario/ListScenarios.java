@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.SnapshotMark;
@@ -121,6 +122,21 @@ final class ListScenarios {
         Future<OperationResponse> read = cluster.worker(A).get(KEY);
         cluster.run(40);
         return read.isComplete() ? Optional.empty() : Optional.of("a hold has made the leader silent");
+    }
+
+    /** A patient transaction has claimed the key when a snapshot checks its size. */
+    static Optional<String> estimateDuringIntent() {
+        ScriptedCluster cluster = withValue("v");
+        cluster.worker(A)
+                .execute(
+                        0,
+                        KEY,
+                        new TransactionStep.WriteIntent(
+                                1, 1_000, Optional.empty(), Optional.empty(), TransactionStep.Query.NOTHING));
+        cluster.run(10);
+        Future<List<String>> estimate = ScriptedWorker.list(cluster.worker(A).newListing(), LaneQuery.ESTIMATE);
+        cluster.run(50);
+        return estimate.succeeded() ? Optional.empty() : Optional.of("the estimate has waited for an intent");
     }
 
     private static LaneKeyListing marked(ScriptedCluster cluster) {

@@ -47,6 +47,7 @@ public enum Scenario {
     ENDLESS_HOLDS(ListScenarios::endlessHolds),
     RENEWAL_DURING_HOLD(ListScenarios::renewalDuringHold),
     EXPIRY_DURING_HOLD(ListScenarios::expiryDuringHold),
+    ESTIMATE_DURING_INTENT(ListScenarios::estimateDuringIntent),
     DELAYED_ACQUISITION(LockScenarios::delayedAcquisition),
     PULL_FROM_REPLACED_LEADER(SiteScenarios::replacedLeader),
     SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),
