@@ -53,7 +53,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private static final int MIN_BASE_PORT = 9_000;
 
     private static final int MAX_BASE_PORT = 12_500;
-    private static final List<Integer> PORT_OFFSETS = List.of(0, 10_000, 20_000);
+    private static final List<Integer> PORT_OFFSETS = List.of(0, 500, 10_000, 10_500, 20_000);
     private static final int PORT_ATTEMPTS = 50;
 
     private final LocalCliDriver local;
@@ -147,21 +147,13 @@ public final class LocalTestCluster implements ClusterUnderTest {
         start(TlsMode.parse(System.getProperty("tls", defaultTls.text())));
     }
 
-    public void start(TlsMode tls) {
+    public void start(TlsMode tls, String... options) {
         local.setStorageThreads(MAX_WORKERS, Integer.getInteger("threads", 1));
-        run(
-                "-d",
-                "--tls",
-                tls.text(),
-                "--port",
-                Integer.toString(port),
-                "--workers",
-                Integer.toString(workerSet.all().size()),
-                "--controllers",
-                Integer.toString(controllers));
-    }
+        String usual = "-d --tls %s --port %d --workers %d --controllers %d".formatted(tls.text(), port, workerSet.all().size(), controllers);
+run(Stream.concat(Stream.of(usual.split(" ")), Stream.of(options)).toArray(String[]::new));
+}
 
-    /** Adds a worker and waits until it is ready. */
+/** Adds a worker and waits until it is ready. */
     public NodeUnderTest add() {
         run("add");
         return workerSet.grow();

@@ -47,7 +47,7 @@ public final class SiteUnderTest implements AutoCloseable {
         cluster.controllers().forEach(node -> settings.put(node.name(), links));
         cluster.workers().forEach(node -> settings.put(node.name(), JsonObject.of("PURGE_AFTER", "1s")));
         LocalCliDriver.addSettings(cluster.data(), settings);
-        cluster.start(TlsMode.ALL);
+        cluster.start(TlsMode.ALL, "--consul");
         token = Files.readString(cluster.data().resolve("token")).strip();
         run("cat $TRIVET_CACERT >>ca.crt; trivet users add other --role site --file %s/users.json >%s"
                         .formatted(cluster.data(), name))

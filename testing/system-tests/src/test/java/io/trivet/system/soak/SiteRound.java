@@ -1,5 +1,7 @@
 package io.trivet.system.soak;
 
+import io.trivet.system.consul.SessionLoad;
+import io.trivet.system.cluster.ClientEventLoop;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.chaos.ChaosFault;
@@ -29,7 +31,9 @@ public final class SiteRound implements AutoCloseable {
     private final CheckedLoad load;
     private final ChaosFaultGenerator faults;
     private final LockedCounter locks;
-    private final ShortWatches watches;
+    private final ClientEventLoop sessionLoop = new ClientEventLoop();
+private final SessionLoad sessions;
+private final ShortWatches watches;
     private final SiteWriter writer;
     private final TimedCalls transactions;
     private final TimedCalls lists;
@@ -45,7 +49,8 @@ public final class SiteRound implements AutoCloseable {
         faults = load.faults(Optional.empty(), random.split());
         load.start();
         locks = new LockedCounter(site.client());
-        watches = new ShortWatches(site.client());
+        sessions = new SessionLoad(sessionLoop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(1));
+watches = new ShortWatches(site.client());
         writer = new SiteWriter(site);
         transactions = TimedCalls.ofTransactions(site.client());
         lists = TimedCalls.ofLists(site.client());
@@ -70,6 +75,7 @@ public final class SiteRound implements AutoCloseable {
     public void stop(Duration time) {
         assertTrue(load.hasCheckedEnough(time), "Too few transfers, reads or backups of the bank succeeded.");
         load.stop();
+progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
         writer.stop();
         progress.log("%s; %s; %s.", writer, locks.stopAndVerify(), watches.stopAndVerify());
         progress.log("%s: %s; %s.", site.name(), transactions.stopAndVerify(), lists.stopAndVerify());
@@ -87,6 +93,8 @@ public final class SiteRound implements AutoCloseable {
 
     @Override
     public void close() {
-        load.close();
+        sessions.close();
+sessionLoop.close();
+load.close();
     }
 }
