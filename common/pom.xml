@@ -22,6 +22,7 @@
     <module>security</module>
     <module>cluster</module>
     <module>http-api</module>
+    <module>consul</module>
     <module>node</module>
   </modules>
 

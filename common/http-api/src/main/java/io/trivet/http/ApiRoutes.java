@@ -39,7 +39,6 @@ import io.trivet.http.server.Route.Disconnects;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.server.Route.Kind;
 import io.trivet.http.service.AcksAllWaiter;
-import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.site.CausalSessions;
@@ -95,25 +94,21 @@ final class ApiRoutes {
     ApiRoutes(
             ApiRouter router,
             Vertx vertx,
-            Scheduler scheduler,
-            Backend backend,
-            ClusterCalls calls,
-            WatchService watchService,
-            HttpResources shared) {
+            HttpApi.Services services, HttpResources shared) {
         this.router = router;
         this.vertx = vertx;
-        this.scheduler = scheduler;
-        this.backend = backend;
-        this.watchService = watchService;
+        this.scheduler = services.scheduler();
+        this.backend = services.backend();
+        this.watchService = services.watches();
         this.settings = shared.settings;
         this.authenticator = shared.authenticator;
         this.rebalance = shared.rebalance;
         this.memory = shared.shareOfClientMemory();
         this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
-        this.service = new KeyValueService(backend, calls, settings);
+        this.service = services.keys();
         this.locks = new LockEndpoints(service, watchService, scheduler, shared.lockWaiters);
         this.replication = new AcksAllWaiter(backend);
-        this.parser = new JsonParserThread(vertx);
+        this.parser = services.parser();
         this.homes = new HomeAdvice(backend);
         this.transactions = new TransactionEndpoint(service, backend, parser, shared.transactions, homes);
         this.sessions = new CausalSessions(backend, scheduler);

@@ -1,5 +1,12 @@
 package io.trivet.http;
 
+import java.util.List;
+import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.JsonParserThread;
+import io.trivet.http.server.Route;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.Dialect;
+import io.trivet.http.connection.ClientConnection;
 import io.trivet.core.Scheduler;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
@@ -38,6 +45,10 @@ public final class HttpApi {
     private final HttpDispatcher dispatcher;
     private final AdminClient admin;
     private final ReadinessMonitor readiness;
+    private final Services services;
+
+    /** The parts of this event loop on which the API of another port builds. */
+    public record Services(KeyValueService keys, Backend backend, WatchService watches, RequestMemory memory, JsonParserThread parser, Scheduler scheduler) {}
 
     public HttpApi(Vertx vertx, Scheduler scheduler, Backend backend, WatchService watchService, HttpResources shared) {
         this.vertx = vertx;
@@ -49,8 +60,10 @@ public final class HttpApi {
         ClusterCalls.Queues queues = shared.newQueues(scheduler);
         ClusterCalls calls = new ClusterCalls(checked, queues, shared.requestMemory, scheduler);
         this.dispatcher = shared.newDispatcher(vertx, queues.requests(), backend);
-        this.routes = new ApiRouter(dispatcher);
-        new ApiRoutes(routes, vertx, scheduler, checked, calls, watchService, shared).addAll(shared.openApi);
+        this.routes = new ApiRouter(dispatcher, Dialect.NATIVE);
+KeyValueService keys = new KeyValueService(checked, calls, settings);
+this.services = new Services(keys, checked, watchService, shared.requestMemory, new JsonParserThread(vertx), scheduler);
+new ApiRoutes(routes, vertx, services, shared).addAll(shared.openApi);
     }
 
     private static Backend requiringMap(Backend backend) {
@@ -68,28 +81,46 @@ public final class HttpApi {
         return routes;
     }
 
-    /** Creates a server that is not listening yet. */
-    public HttpServer createServer(Optional<Https> https) {
-        // With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
+    public Services services() {
+return services;
+}
+
+/** Creates a server that is not listening yet. */
+public HttpServer createServer(Optional<Https> https) {
+return createServer(routes).connectionHandler(connection -> accept(connection, https));
+}
+
+/** Creates the server of another port. It shares all limits, but has no {@link FastPath}. */
+public HttpServer createServer(Optional<Https> https, Dialect dialect, List<Route> served) {
+ApiRouter router = new ApiRouter(dispatcher, dialect);
+served.forEach(router::add);
+return createServer(router).connectionHandler(connection -> connections.accept(connection, https).ifPresent(this::keepWhileReady));
+}
+
+private HttpServer createServer(ApiRouter router) {
+// With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
         // once, when the JVM's first server is created.
         if (System.getProperty(DISABLE_WEBSOCKETS) == null) {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
         }
         return vertx.createHttpServer(options())
-                .requestHandler(request -> routes.handle(withResourcePolicy(request)))
-                .invalidRequestHandler(request -> routes.handleMalformed(withResourcePolicy(request)))
-                .connectionHandler(connection -> accept(connection, https));
+                .requestHandler(request -> router.handle(withResourcePolicy(request)))
+                .invalidRequestHandler(request -> router.handleMalformed(withResourcePolicy(request)));
     }
 
     void accept(HttpConnection connection, Optional<Https> https) {
         connections.accept(connection, https).ifPresent(accepted -> {
             accepted.serveDirectly(new FastPath(dispatcher, routes, connection)::tryServe);
-            // A load balancer redirects only new connections.
-            accepted.keepOnlyWhile(() -> !admin.isLeaving() && readiness.keepsClients());
-        });
-    }
+            keepWhileReady(accepted);
+});
+}
 
-    /** Stops other origins from embedding responses. The header is set here to cover the console's routes too. */
+/** A load balancer redirects only new connections. */
+private void keepWhileReady(ClientConnection connection) {
+connection.keepOnlyWhile(() -> !admin.isLeaving() && readiness.keepsClients());
+}
+
+/** Stops other origins from embedding responses. The header is set here to cover the console's routes too. */
     private static HttpServerRequest withResourcePolicy(HttpServerRequest request) {
         request.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
         return request;

@@ -1,5 +1,11 @@
 package io.trivet.server;
 
+import java.util.ArrayList;
+import io.trivet.settings.HttpListenerSettings;
+import io.trivet.settings.HostPort;
+import io.trivet.membership.PortUnavailableException;
+import io.trivet.core.FutureSequence;
+import io.trivet.consul.ConsulApi;
 import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
 import io.trivet.core.listing.ClusterKeyListing;
@@ -66,7 +72,7 @@ public final class GatewayLoop {
     private final AtomicInteger wantedSamples = new AtomicInteger();
     private volatile Consumer<GatewayRequest> sampleListener = operation -> {};
 
-    private Optional<HttpServer> server = Optional.empty();
+    private final List<HttpServer> servers = new ArrayList<>();
 
     /**
      * The objects that all loops of a node share.
@@ -149,7 +155,7 @@ public final class GatewayLoop {
 
     private Future<GatewayResult> submit(GatewayRequest operation) {
         Future<GatewayResult> submitted = gateway.submit(operation);
-        return wantedSamples.get() <= 0 || SitePlan.isInternal(operation.key())
+        return wantedSamples.get() <= 0 
                 ? submitted
                 : submitted.onSuccess(result -> offerSample(operation));
     }
@@ -164,7 +170,7 @@ public final class GatewayLoop {
     }
 
     private void offerSample(GatewayRequest operation) {
-        if (wantedSamples.getAndDecrement() > 0) {
+        if (!SitePlan.isInternal(operation.key()) && wantedSamples.getAndDecrement() > 0) {
             sampleListener.accept(operation);
         }
     }
@@ -188,15 +194,27 @@ public final class GatewayLoop {
 
     /** Vert.x binds the address once, and gives new connections to the loops in turn. */
     Future<HttpServer> listen(SocketAddress address, Optional<Https> https) {
-        server = Optional.of(api.createServer(https));
-        return server.get().listen(address);
-    }
+        HttpListenerSettings http = node.settings.http();
+Future<HttpServer> main = listen(api.createServer(https), address, "HTTP_PORT");
+if (http.consulPort().isEmpty()) {
+return main;
+}
+int port = http.consulPort().get();
+HttpServer consul = ConsulApi.createServer(api, https, new HostPort(http.advertisedHost(), port));
+SocketAddress second = SocketAddress.inetSocketAddress(port, http.host());
+return main.compose(listening -> listen(consul, second, "CONSUL_PORT").map(listening));
+}
 
-    /** Stops accepting requests, and gives running requests a short time to finish. */
+private Future<HttpServer> listen(HttpServer server, SocketAddress address, String setting) {
+servers.add(server);
+int port = Math.max(0, address.port());
+return server.listen(address).recover(cause -> Future.failedFuture(new PortUnavailableException(setting, address.host(), port, cause)));
+}
+
+/** Stops accepting requests, and gives running requests a short time to finish. */
     public Future<Void> close() {
         watchHub.close();
-        return server.map(open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS))
-                .orElseGet(Future::succeededFuture);
+        return FutureSequence.forEachConcurrently(servers, open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS));
     }
 
     /** Calls the listener on this loop for the next client operations that have a result. Any thread may call this. */

@@ -14,7 +14,6 @@ import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.secure.Https;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.LostWorkerDetector;
-import io.trivet.membership.PortUnavailableException;
 import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.EventBusAddresses;
@@ -243,8 +242,7 @@ public final class GatewayServer {
         SocketAddress address = port == 0
                 ? SocketAddress.sharedRandomPort(freePortId, host)
                 : SocketAddress.inetSocketAddress(port, host);
-        return loop.listen(address, https)
-                .recover(cause -> Future.failedFuture(new PortUnavailableException("HTTP_PORT", host, port, cause)));
+        return loop.listen(address, https);
     }
 
     /**

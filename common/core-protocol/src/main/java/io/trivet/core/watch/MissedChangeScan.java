@@ -13,7 +13,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +95,7 @@ final class MissedChangeScan {
     private Future<Void> read(List<Bytes> keys) {
         List<Future<Void>> reads = new ArrayList<>();
         for (Bytes key : keys) {
-            if (!SitePlan.isInternal(key)) {
+            if (WatchFilter.isWatchable(key)) {
                 reads.add(cache.rewrite(key, row -> Optional.empty())
                         .onSuccess(row -> row.ifPresent(chosen -> keepIfNew(key, chosen)))
                         .mapEmpty());

@@ -6,7 +6,6 @@ import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
-import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -70,7 +69,7 @@ public final class WatchFeed {
 
     private void record(int partition, Bytes key, Row row) {
         WatchedPartition entry = watched.get(partition);
-        if (entry == null || SitePlan.isInternal(key)) {
+        if (entry == null || !WatchFilter.isWatchable(key)) {
             return;
         }
         if (scheduler.nowMillis() - entry.polledAt > KEEP_MILLIS) {

@@ -28,10 +28,12 @@ public final class ApiRouter {
     private static final int AFTER_ALL_ROUTES = Integer.MAX_VALUE - 1;
 
     private final HttpDispatcher server;
-    private final Router router;
+    private final Dialect dialect;
+private final Router router;
     private final List<Route> routes = new ArrayList<>();
 
-    public ApiRouter(HttpDispatcher server) {
+    public ApiRouter(HttpDispatcher server, Dialect dialect) {
+this.dialect = dialect;
         this.server = server;
         this.router = Router.router(server.vertx);
         router.route()
@@ -112,7 +114,7 @@ public final class ApiRouter {
     }
 
     private HttpExchange exchange(HttpServerRequest request) {
-        return new RoutedExchange(server, request);
+        return new RoutedExchange(server, dialect, request);
     }
 
     private void serveWithoutRoute(HttpServerRequest request, String allowedMethods) {

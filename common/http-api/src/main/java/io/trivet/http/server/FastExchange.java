@@ -16,7 +16,7 @@ final class FastExchange extends HttpExchange {
     private final byte[] body;
 
     FastExchange(HttpDispatcher server, HttpConnection http, FastRequest request) {
-        super(server, http, request.method(), HttpVersion.HTTP_1_1, request.headers());
+        super(server, Dialect.NATIVE, http, request.method(), HttpVersion.HTTP_1_1, request.headers());
         this.body = request.body();
     }
 

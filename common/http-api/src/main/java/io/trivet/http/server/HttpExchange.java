@@ -26,7 +26,8 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     final HttpConnection http;
     final ClientConnection connection;
 
-    private final HttpMethod method;
+    private final Dialect dialect;
+private final HttpMethod method;
     private final HttpVersion version;
     private final MultiMap headers;
     private final long startNanos = System.nanoTime();
@@ -35,9 +36,10 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
 
-    HttpExchange(HttpDispatcher server, HttpConnection http, HttpMethod method, HttpVersion version, MultiMap headers) {
+    HttpExchange(HttpDispatcher server, Dialect dialect, HttpConnection http, HttpMethod method, HttpVersion version, MultiMap headers) {
         this.server = server;
-        this.http = http;
+        this.dialect = dialect;
+this.http = http;
         this.connection = ClientConnection.of(http);
         this.method = method;
         this.version = version;
@@ -59,7 +61,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     abstract void send(ApiResponse response, Ticket held);
 
     final void serve(Route route, RequestTarget target) {
-        routeLabel = route.path().toString();
+        routeLabel = dialect.label(route);
         String variable = route.path().variableOf(target.path());
         audit.ifPresent(entry -> entry.setRoute(route, variable, target.query()));
         admit(route.privilege(), target, () -> readAndServe(route, variable, target));
@@ -95,15 +97,15 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
             if (privilege == Privilege.NONE) {
                 next.run();
             } else {
-                identify(privilege).onComplete(identified -> authorize(identified, next), this::fail);
+                identify(privilege, target).onComplete(identified -> authorize(identified, next), this::fail);
             }
         } catch (RuntimeException failure) {
             fail(failure);
         }
     }
 
-    private Future<Caller> identify(Privilege privilege) {
-        Future<Caller> identified = server.callers.identify(headers, http, privilege);
+    private Future<Caller> identify(Privilege privilege, RequestTarget target) {
+        Future<Caller> identified = server.callers.identify(dialect.authorization(headers, target), http, privilege);
         if (identified.isComplete()) {
             return identified;
         }
@@ -137,7 +139,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         query.allowOnly(route.parameters());
         BodyFraming framing = BodyFraming.of(version, headers);
         framing.check(headers, route.maxBodyBytes());
-        boolean isLongPoll = route.isLongPoll(query);
+        boolean isLongPoll = dialect.isLongPoll(route, query);
         if (isLongPoll) {
             routeLabel += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
         }
@@ -151,7 +153,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                                     0, Optional.of(disconnected()), () -> unlessRevoked(Future.succeededFuture()))
                             : ApiRequest.Waiting.JUST_STARTED;
                     Future<ApiResponse> response = server.serve(
-                            route, new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
+                            dialect, route, new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
                     // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
@@ -195,20 +197,19 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
 
     final void fail(Throwable failure) {
         audit.ifPresent(entry -> entry.fail(failure));
-        send(errorResponse(failure), ticket);
+        send(dialect.toResponse(toProblem(failure)), ticket);
     }
 
-    private ApiResponse errorResponse(Throwable failure) {
+    private ProblemException toProblem(Throwable failure) {
         if (failure instanceof ProblemException problem) {
-            return problem.toResponse();
+            return problem;
         }
         LOG.atError().setCause(failure).addKeyValue("route", routeLabel).log("A request failed with an internal error");
         return new ProblemException(
                         ProblemType.INTERNAL_ERROR,
                         "The request failed with an internal error; see this node's log."
                                 + " A write may or may not have been applied."
-                                + " Read the data to check, or retry with the same Idempotency-Key.")
-                .toResponse();
+                                + " Read the data to check, or retry with the same Idempotency-Key.");
     }
 
     final void onSent(int status) {

@@ -10,8 +10,8 @@ import io.vertx.core.http.HttpServerRequest;
 final class RoutedExchange extends HttpExchange {
     private final HttpServerRequest request;
 
-    RoutedExchange(HttpDispatcher server, HttpServerRequest request) {
-        super(server, request.connection(), request.method(), request.version(), request.headers());
+    RoutedExchange(HttpDispatcher server, Dialect dialect, HttpServerRequest request) {
+        super(server, dialect, request.connection(), request.method(), request.version(), request.headers());
         this.request = request;
     }
 

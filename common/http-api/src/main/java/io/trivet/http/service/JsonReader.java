@@ -161,7 +161,11 @@ public final class JsonReader {
         return parser.getLongValue();
     }
 
-    public boolean isString() {
+    public boolean isNull() {
+return parser.currentToken() == JsonToken.VALUE_NULL;
+}
+
+public boolean isString() {
         return parser.currentToken() == JsonToken.VALUE_STRING;
     }
 

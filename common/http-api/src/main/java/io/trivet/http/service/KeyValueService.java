@@ -147,7 +147,7 @@ public final class KeyValueService {
         }
     }
 
-    private void requireFinalized(String feature) {
+    public void requireFinalized(String feature) {
         if (ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
             throw new ProblemException(
                     ProblemType.UPGRADE_NOT_FINALIZED,

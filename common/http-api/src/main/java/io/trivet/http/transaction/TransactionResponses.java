@@ -24,7 +24,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
 /** Translates the result of a transaction into an HTTP response or an error. */
-final class TransactionResponses {
+public final class TransactionResponses {
     private static final String RESULTS = "results";
     private static final String REPLAYED = "replayed";
 
@@ -41,7 +41,7 @@ final class TransactionResponses {
     }
 
     /** Throws a {@link ProblemException} unless the transaction was committed. */
-    static Decided requireCommitted(TransactionRequest transaction, TransactionOutcome result) {
+    public static Decided requireCommitted(TransactionRequest transaction, TransactionOutcome result) {
         if (result instanceof Undecided undecided) {
             throw undecided(transaction, undecided.result());
         }

@@ -1,0 +1,202 @@
+package io.trivet.consul;
+
+import io.vertx.core.buffer.Buffer;
+import java.util.Set;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.util.ArrayList;
+import io.vertx.core.Future;
+import io.trivet.http.transaction.TransactionResponses;
+import io.trivet.http.transaction.TransactionEndpoint;
+import io.trivet.http.service.OutcomeMapper;
+import io.trivet.http.service.ListParameters;
+import io.trivet.http.service.KeyValueService;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.HttpApi;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionOutcome;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.Condition;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.FutureSequence;
+
+/**
+ * Reads and writes keys for one request, within its deadline, its queues and its memory. This class acts with the
+ * gateway's rights, so the endpoints check the permissions first.
+ */
+final class ClusterAccess {
+    private static final int PAGE_KEYS = 1_000;
+private static final ProblemException NOT_READ = new ProblemException(ProblemType.UNAVAILABLE, "No worker answered a read. Nothing was changed. Retry it.");
+
+    /** An estimate for the objects of a key that a request holds. */
+    private static final int BYTES_PER_KEY = 200;
+
+    private final HttpApi.Services services;
+    private final KeyValueService keys;
+    private final Caller caller;
+    private final RequestMemory.Ticket ticket;
+    private final long deadline;
+    private long reservedBytes;
+
+    ClusterAccess(HttpApi.Services services, ApiRequest request) {
+        this(services, request.caller(), request.ticket(), services.keys().timeoutMillis(request));
+    }
+
+    ClusterAccess(HttpApi.Services services, Caller caller, RequestMemory.Ticket ticket, long timeoutMillis) {
+        this.services = services;
+        this.keys = services.keys();
+        this.caller = caller;
+        this.ticket = ticket;
+        this.deadline = services.scheduler().nowMillis() + timeoutMillis;
+    }
+
+    /** Returns a key that no client can name, because it is not UTF-8. */
+    static Bytes recordKey(String name) {
+        return Bytes.of(Buffer.buffer(WatchFilter.GATEWAY_RECORDS.array()).appendString("consul/" + name).getBytes());
+    }
+
+    long wallClock() {
+        return keys.wallClock();
+    }
+
+    /** Throws after the deadline, which ends all retries. */
+    long millisLeft() {
+        long millis = deadline - services.scheduler().nowMillis();
+        if (millis <= 0) {
+            throw new ProblemException(ProblemType.UNAVAILABLE, "The keys are too busy or unavailable. Nothing was changed. Retry it.");
+        }
+        return millis;
+    }
+
+    Future<Optional<ListedKey>> read(Bytes key) {
+        return submit(GatewayRequest.of(key, new Action.Get())).map(result -> {
+            if (result instanceof GatewayResult.Found found) {
+                return found.row().flatMap(row -> ListedKey.of(key, row, true));
+            }
+            throw NOT_READ;
+        });
+    }
+
+    /** Returns those of the keys that exist, as they were at one moment. */
+    Future<List<ListedKey>> readAll(Set<Bytes> names) {
+        if (names.size() == 1) {
+            return read(names.iterator().next()).map(found -> hold(found.stream().toList()));
+        }
+        return run(List.of(), names.stream().map(key -> new Item(key, new Action.Get())).toList())
+                .map(decided -> decided.reads().entrySet().stream()
+                        .flatMap(row -> ListedKey.of(row.getKey(), row.getValue(), true).stream())
+                        .toList())
+                .map(this::hold);
+    }
+
+    Future<List<ListedKey>> snapshot(KeySpan span) {
+        return keys.snapshot(caller.detached(), span, true, millisLeft()).map(this::hold);
+    }
+
+    Future<ListParameters.ResultPage> page(KeySpan span, Bytes after, boolean values) {
+        return keys.list(caller.detached(), span, new ListParameters(after, PAGE_KEYS, values), millisLeft());
+    }
+
+    /** Joins all pages. They do not show one moment. */
+    Future<List<ListedKey>> list(KeySpan span, boolean values) {
+        List<ListedKey> all = new ArrayList<>();
+        Future<Void> listed = FutureSequence.repeat(Bytes.EMPTY, after -> page(span, after, values).map(page -> {
+            all.addAll(page.items());
+            requireOneResponse(bytesOf(all));
+return page.next().map(more -> all.get(all.size() - 1).key());
+        }));
+        return listed.map(all);
+    }
+
+    private static long bytesOf(List<ListedKey> items) {
+return items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum();
+}
+
+private List<ListedKey> hold(List<ListedKey> items) {
+reserve(bytesOf(items));
+return items;
+}
+
+void requireOneResponse(long bytes) {
+if (bytes > keys.settings().sizes().batch()) {
+throw new ProblemException(ProblemType.CONTENT_TOO_LARGE, "Its result exceeds MAX_BATCH_SIZE. Nothing was changed. Select fewer keys.");
+}
+reserve(bytes);
+}
+
+/** A repeated read replaces the earlier result, so it reuses that memory. */
+private void reserve(long bytes) {
+if (bytes > reservedBytes) {
+ticket.reserveResponse(bytes - reservedBytes);
+reservedBytes = bytes;
+}
+}
+
+Future<SitePlan> sitePlan() {
+        return new SiteRecords(this::submit).offer().map(offer -> offer.value().plan())
+                .recover(cause -> Future.failedFuture(NOT_READ));
+    }
+
+    /** Returns empty only if the condition has failed, so that the write can never take effect. */
+    Future<Optional<WriteReply>> write(Bytes key, Action action, Precondition condition) {
+        return submit(GatewayRequest.of(key, action).withCondition(condition)).map(result -> {
+            if (!(result instanceof GatewayResult.Done done)) {
+                throw OutcomeMapper.notConfirmed(result, false);
+            } else if (done.reply().kind() == WriteReply.Kind.NOT_AT_HOME) {
+                throw OutcomeMapper.notAtHome();
+            }
+            return Optional.of(done.reply()).filter(reply -> !reply.isDecline());
+        });
+    }
+
+    /** Like {@link #write}, for several keys. Each written key must have a condition. */
+    Future<Optional<Map<Bytes, WriteReply>>> commit(Map<Bytes, Precondition> conditions, List<Item> writes) {
+        if (conditions.size() == 1) {
+            Bytes key = writes.get(0).key();
+            return write(key, writes.get(0).action(), conditions.get(key)).map(done -> done.map(reply -> Map.of(key, reply)));
+        }
+        List<Condition> all = new ArrayList<>();
+        conditions.forEach((key, condition) -> all.add(new Condition.Matches(key, condition)));
+        return run(all, writes)
+                .map(decided -> Optional.of(decided.writes()))
+                .recover(cause -> ProblemException.hasType(cause, ProblemType.PRECONDITION_FAILED)
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(cause));
+    }
+
+    static void requireOneTransaction(int keyCount) {
+        if (keyCount > TransactionRequest.MAX_KEYS) {
+            throw new ProblemException(ProblemType.CONTENT_TOO_LARGE, "The limit is " + TransactionRequest.MAX_KEYS + " keys, including sessions and lock delays."
+                    + " Nothing was changed. Split the request, or use the command 'trivet'.");
+        }
+    }
+
+    private Future<TransactionOutcome.Decided> run(List<Condition> conditions, List<Item> items) {
+        HttpApiSettings.Sizes sizes = keys.settings().sizes();
+        int readBytes = (int) Math.min(sizes.batch(), (long) items.size() * sizes.value());
+        TransactionRequest.StoredLimit stored = TransactionEndpoint.storedLimit(sizes.value());
+        TransactionRequest request = new TransactionRequest(conditions, items, readBytes, stored, 0, millisLeft(), Optional.empty());
+        requireOneTransaction(request.weight());
+        return keys.calls().run(caller, request).map(result -> TransactionResponses.requireCommitted(request, result));
+    }
+
+    private Future<GatewayResult> submit(GatewayRequest request) {
+        return Future.succeededFuture().compose(now -> keys.calls().submit(caller, request.withTimeoutMillis(millisLeft())));
+    }
+}

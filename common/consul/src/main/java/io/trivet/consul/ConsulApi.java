@@ -1,0 +1,105 @@
+package io.trivet.consul;
+
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.List;
+import java.util.ArrayList;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.Future;
+import io.trivet.settings.HostPort;
+import io.trivet.http.server.Route;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.secure.Https;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.HttpApi;
+import io.trivet.auth.Privilege;
+
+/** Assembles the routes of {@code CONSUL_PORT} on one event loop, and answers the questions about this node. */
+public final class ConsulApi {
+    static final String RENEW = "/v1/session/renew/{name}";
+
+    private static final String KEY = "/v1/kv/{key}";
+    private static final String DATACENTER = "dc1";
+    private static final int SMALL_BODY_BYTES = 4 << 10;
+
+    /** Clients add these to any request. Go's client does so even with {@code wait}. */
+    private static final List<String> COMMON_PARAMETERS = List.of("dc", "token", "stale", "consistent", "pretty", "wait");
+
+    private final HttpApi.Services services;
+    private final HostPort address;
+    private final List<Route> routes = new ArrayList<>();
+
+    private ConsulApi(HttpApi.Services services, HostPort address) {
+        this.services = services;
+        this.address = address;
+    }
+
+    /** Creates a server that is not listening yet. Other machines reach it at the address. */
+    public static HttpServer createServer(HttpApi api, Optional<Https> https, HostPort address) {
+        return api.createServer(https, new ConsulDialect(), new ConsulApi(api.services(), address).routes());
+    }
+
+    private List<Route> routes() {
+        HttpApiSettings.Sizes sizes = services.keys().settings().sizes();
+        data(HttpMethod.GET, KEY, 0, new ReadEndpoint(services), "raw", "recurse", "keys", "separator", "index");
+
+        WriteEndpoints writes = new WriteEndpoints(services);
+        data(HttpMethod.PUT, KEY, sizes.value(), writes::put, "flags", "cas", "acquire", "release");
+        data(HttpMethod.DELETE, KEY, SMALL_BODY_BYTES, writes::delete, "cas", "recurse");
+        data(HttpMethod.PUT, "/v1/txn", sizes.batch(), writes::transaction);
+
+        SessionEndpoints sessions = new SessionEndpoints(services);
+        data(HttpMethod.PUT, "/v1/session/create", SMALL_BODY_BYTES, sessions::create);
+        data(HttpMethod.PUT, RENEW, SMALL_BODY_BYTES, sessions::renew);
+        data(HttpMethod.PUT, "/v1/session/destroy/{name}", SMALL_BODY_BYTES, sessions::destroy);
+        data(HttpMethod.GET, "/v1/session/info/{name}", 0, sessions::info);
+        data(HttpMethod.GET, "/v1/session/list", 0, sessions::list);
+
+        status("/v1/status/leader", Privilege.NONE, this::leader);
+        status("/v1/agent/self", Privilege.ROUTING, this::self);
+        return routes;
+    }
+
+    private void data(HttpMethod method, String path, int maxBodyBytes, Route.Endpoint endpoint, String... own) {
+        routes.add(Route.of(method, path, Route.Kind.DATA, Privilege.KEYS, checked(endpoint))
+                .withParameters(Stream.concat(COMMON_PARAMETERS.stream(), Stream.of(own)).toArray(String[]::new))
+                .withDisconnects(Route.Disconnects.NOTICED)
+                .withBodyLimit(maxBodyBytes));
+    }
+
+    private void status(String path, Privilege privilege, Supplier<Object> json) {
+        Route.Endpoint endpoint = request -> Future.succeededFuture(ConsulDialect.json(200, json.get()));
+        routes.add(Route.of(HttpMethod.GET, path, Route.Kind.STATUS, privilege, checked(endpoint))
+                .withParameters(COMMON_PARAMETERS.toArray(String[]::new)));
+    }
+
+    private Route.Endpoint checked(Route.Endpoint endpoint) {
+        return request -> {
+            services.keys().requireFinalized("Consul's API");
+            String datacenter = request.query().get("dc").orElse("");
+            if (!datacenter.isEmpty() && !datacenter.equals(DATACENTER)
+                    || Stream.of("X-Consul-Namespace", "X-Consul-Partition").anyMatch(request.headers()::contains)) {
+                throw ConsulFields.invalid("Trivet has only the datacenter dc1, and no namespaces. Use key prefixes.");
+            }
+            return endpoint.serve(request);
+        };
+    }
+
+    private String leader() {
+        if (!services.backend().telemetry().ready().isHealthy()) {
+            throw new ProblemException(ProblemType.UNAVAILABLE, "This node is not ready. Use another node.");
+        }
+        return address.toString();
+    }
+
+    private JsonObject self() {
+        String name = services.backend().cluster().self().node().name();
+        return new JsonObject()
+                .put("Config", JsonObject.of("Datacenter", DATACENTER, "NodeName", name))
+                .put("Member", JsonObject.of("Name", name, "Addr", address.host()));
+    }
+}

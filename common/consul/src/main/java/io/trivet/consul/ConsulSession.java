@@ -1,0 +1,85 @@
+package io.trivet.consul;
+
+import java.util.List;
+import java.time.Duration;
+import io.vertx.core.json.JsonObject;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.ProblemException;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Bytes;
+import io.trivet.auth.User;
+
+/**
+ * The record of a session.
+ *
+ * @param fields the fields that clients see, and the owner
+ */
+record ConsulSession(ListedKey stored, JsonObject fields) {
+    static final Bytes PREFIX = keyOf("");
+    static final String OWNER = "Owner";
+
+    /** The media type of a record whose session has ended. */
+    static final String ENDED = "application/x-ended";
+
+    /** A record outlives its session by this time, which exceeds each lock delay and each request (S1). */
+    static final long KEPT_MILLIS = 90_000;
+
+    private static final long MAX_LOCK_DELAY_MILLIS = 60_000;
+
+    static Bytes keyOf(String id) {
+        return ClusterAccess.recordKey("sessions/" + id);
+    }
+
+    static ConsulSession of(ListedKey stored) {
+        return new ConsulSession(stored, new JsonObject(stored.value().orElseThrow().text()));
+    }
+
+    /** Clients rely on a session that lasts twice its TTL (S1). */
+    static long recordTtlMillis(JsonObject fields) {
+        String text = fields.getString("TTL");
+        long millis = text.isEmpty() ? 0 : ConsulFields.duration("TTL", text).toMillis();
+        return millis == 0 ? Action.NO_TTL : 2 * millis + KEPT_MILLIS;
+    }
+
+    boolean isLive() {
+        return !stored.contentType().equals(ENDED);
+    }
+
+    /** Returns when the session has ended, or when it is due without a renewal. */
+    long endsAt() {
+        return stored.expiresAt() - KEPT_MILLIS;
+    }
+
+    long lockDelayLeft(long wallClock) {
+        long delay = Math.min(MAX_LOCK_DELAY_MILLIS, Duration.ofNanos(fields.getLong("LockDelay")).toMillis());
+        return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - wallClock));
+    }
+
+    boolean deletesKeys() {
+        return fields.getString("Behavior").equals("delete");
+    }
+
+    /** Holds until the session ends, because a renewal keeps the ETag. */
+    Precondition whileLive() {
+        return Precondition.ifMatch(stored.etag());
+    }
+
+    /** An operator with fewer keys could otherwise delete other keys, by ending their session. */
+    boolean isUsableBy(User user) {
+        return user.name().equals(fields.getString(OWNER)) || user.mayManageUsers();
+    }
+
+    void requireUsableBy(User user) {
+        if (!isUsableBy(user)) {
+            throw new ProblemException(ProblemType.KEY_NOT_ALLOWED, "The session belongs to another user. Nothing was changed. Create your own session.");
+        }
+    }
+
+    JsonObject toJson() {
+        JsonObject json = fields.copy().put("NodeChecks", List.of()).putNull("ServiceChecks");
+        json.remove(OWNER);
+        return json.put("CreateIndex", 1).put("ModifyIndex", 1);
+    }
+}

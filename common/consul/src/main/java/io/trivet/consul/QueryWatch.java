@@ -1,0 +1,176 @@
+package io.trivet.consul;
+
+import java.util.Set;
+import java.util.Optional;
+import java.util.List;
+import java.util.LinkedHashSet;
+import io.vertx.core.Promise;
+import io.vertx.core.Future;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.HttpApi;
+import io.trivet.core.Scheduler;
+
+/**
+ * Serves the equal blocking queries of one event loop with shared reads (I5 to I7). An earlier read may tell a client
+ * to wait. But each answer comes from a read that has started after its request arrived.
+ */
+final class QueryWatch {
+    /** Keeps busy keys, an overload and a clock that is ahead from causing a busy loop. */
+    private static final long PAUSE_MILLIS = 50;
+
+    /** A client that asks again within this time needs no read. */
+    private static final long LINGER_MILLIS = 3_000;
+
+    /** A result is kept only while all requests and kept results of the node need less memory than this. */
+    private static final long MAX_KEPT_BYTES = 2 << 20;
+
+/** The metrics must not count this as a failure of the node. */
+private static final ProblemException CLIENT_LEFT = new ProblemException(ProblemType.CONTENT_TOO_SLOW, "The client has left.");
+
+    private final HttpApi.Services services;
+    private final Scheduler scheduler;
+    private final ConsulQuery query;
+    private final Runnable onClose;
+    private final QueryChanges changes;
+    private final Set<Waiter> waiters = new LinkedHashSet<>();
+    private Optional<QueryIndex> index = Optional.empty();
+    private Optional<ConsulQuery.Result> kept = Optional.empty();
+    private RequestMemory.Ticket keptMemory;
+    private Scheduler.Cancellable linger = () -> {};
+    private long startedReads;
+    private boolean needsRead = true;
+    private boolean isBusy;
+    private boolean isClosed;
+
+    QueryWatch(HttpApi.Services services, ConsulQuery query, Runnable onClose) {
+        this.services = services;
+        this.scheduler = services.scheduler();
+        this.query = query;
+        this.onClose = onClose;
+        this.keptMemory = services.memory().newTicket();
+        this.changes = new QueryChanges(services, query, this::requestRead, this::close);
+    }
+
+    private final class Waiter {
+        final Promise<ConsulQuery.Result> answer = Promise.promise();
+        final long earlierReads = startedReads;
+        final Caller caller;
+        final long clientIndex;
+        Optional<QueryIndex> first = Optional.empty();
+        boolean isTimedOut;
+
+        Waiter(Caller caller, long clientIndex) {
+            this.caller = caller;
+            this.clientIndex = clientIndex;
+        }
+
+        /** Compares the client's index with the last read. While a read runs, its end does that. */
+        void check() {
+            if (index.isEmpty()) {
+                return;
+            }
+            long next = index.get().after(clientIndex);
+            if (startedReads == earlierReads) {
+                needsRead |= isTimedOut || next != clientIndex;
+                return;
+            }
+            first = first.or(() -> index);
+            if (isTimedOut || next > clientIndex || !first.equals(index)) {
+                kept.ifPresentOrElse(answer::tryComplete, () -> needsRead = true);
+            }
+        }
+    }
+
+    Future<ConsulQuery.Result> await(ApiRequest request, long clientIndex, long waitMillis) {
+        Waiter waiter = new Waiter(request.caller(), clientIndex);
+        linger.cancel();
+        waiters.add(waiter);
+        Scheduler.Cancellable timeout = scheduler.schedule(waitMillis, () -> {
+            waiter.isTimedOut = true;
+            waiter.check();
+            readIfNeeded();
+        });
+        Future<ConsulQuery.Result> answer = waiter.answer.future().andThen(done -> {
+            timeout.cancel();
+            waiters.remove(waiter);
+            if (waiters.isEmpty()) {
+                linger = scheduler.schedule(LINGER_MILLIS, () -> close(CLIENT_LEFT));
+            }
+        });
+        request.waiting().disconnected().orElseThrow().onSuccess(gone -> waiter.answer.tryFail(CLIENT_LEFT));
+        waiter.check();
+        readIfNeeded();
+        return answer;
+    }
+
+    private void requestRead() {
+        needsRead = true;
+        readIfNeeded();
+    }
+
+    private void readIfNeeded() {
+        if (!needsRead || isBusy || waiters.isEmpty()) {
+            return;
+        }
+        needsRead = false;
+        isBusy = true;
+        startedReads++;
+        index = Optional.empty();
+        dropResult();
+        changes.beforeRead();
+        // The read must not fail for all waiters if this one leaves, or loses its permission.
+        Caller caller = waiters.iterator().next().caller.detached();
+        long millis = services.keys().settings().timeouts().requestMillis();
+        services.keys().calls().readForLongPoll(caller, millis, () -> query.run(services, caller, millis))
+                .onComplete(this::onResult, this::onFailure)
+                .eventually(() -> scheduler.delay(PAUSE_MILLIS))
+                .onComplete(paused -> {
+                    isBusy = false;
+                    readIfNeeded();
+                });
+    }
+
+    private void onResult(ConsulQuery.Result result) {
+        if (isClosed) {
+            return;
+        }
+        index = Optional.of(result.index());
+        kept = Optional.of(result);
+        List.copyOf(waiters).forEach(Waiter::check);
+        keptMemory = services.memory().newTicket();
+        keptMemory.count(result.body().map(body -> body.length).orElse(0));
+        if (services.memory().bytes() > MAX_KEPT_BYTES) {
+            dropResult();
+        }
+        changes.afterRead(result);
+    }
+
+    /** One change can wake more queries than the queues admit. They try again until their wait ends. */
+    private void onFailure(Throwable cause) {
+        needsRead = true;
+        for (Waiter waiter : List.copyOf(waiters)) {
+            if (waiter.isTimedOut || !ProblemException.hasType(cause, ProblemType.OVERLOADED)) {
+                waiter.answer.tryFail(cause);
+            }
+        }
+    }
+
+    private void dropResult() {
+        kept = Optional.empty();
+        keptMemory.release();
+    }
+
+    private void close(ProblemException reason) {
+        if (!isClosed) {
+            isClosed = true;
+            onClose.run();
+            changes.cancel();
+            dropResult();
+            List.copyOf(waiters).forEach(waiter -> waiter.answer.tryFail(reason));
+        }
+    }
+}

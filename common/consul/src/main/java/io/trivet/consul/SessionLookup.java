@@ -1,0 +1,113 @@
+package io.trivet.consul;
+
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.util.HashMap;
+import io.vertx.core.Future;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.FutureSequence;
+
+/** Finds out for one request which sessions are live, and how their keys therefore appear. */
+final class SessionLookup {
+    static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
+
+    private static final int READS_AT_A_TIME = 64;
+
+    private final ClusterAccess cluster;
+    private final Map<Bytes, ConsulSession> sessions = new HashMap<>();
+
+    SessionLookup(ClusterAccess cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Reads keys, and then their holders and the named sessions. A holder may have ended between these two steps, so
+     * the keys are then read again. A session without a record has ended before this request (S6).
+     */
+    Future<List<ListedKey>> readWithHolders(Supplier<Future<List<ListedKey>>> read, List<String> named) {
+        return read.get().compose(items -> {
+            List<Bytes> records = Stream.concat(named.stream(), items.stream().map(item -> ConsulEntry.of(item).session()))
+                    .filter(id -> !id.isEmpty())
+                    .distinct()
+                    .map(ConsulSession::keyOf)
+                    .filter(key -> !hasEnded(key))
+                    .toList();
+            sessions.values().removeIf(ConsulSession::isLive);
+            return loadAll(records).compose(loaded -> records.stream().anyMatch(this::hasEnded) ? readWithHolders(read, named) : Future.succeededFuture(items));
+        });
+    }
+
+    private boolean hasEnded(Bytes key) {
+        return sessions.containsKey(key) && !sessions.get(key).isLive();
+    }
+
+    /** One page of records usually answers for any number of holders, including forged ones. */
+    private Future<Void> loadAll(List<Bytes> records) {
+        if (records.size() <= READS_AT_A_TIME) {
+            return FutureSequence.forEachConcurrently(records, this::load);
+        }
+        return cluster.page(RECORDS, Bytes.EMPTY, true).compose(page -> {
+            TreeMap<Bytes, ListedKey> listed = new TreeMap<>();
+            page.items().forEach(item -> listed.put(item.key(), item));
+            return FutureSequence.forEachInBatches(records, READS_AT_A_TIME, key -> page.next().isPresent() && listed.ceilingKey(key) == null
+                    ? load(key) : add(Optional.ofNullable(listed.get(key))));
+        });
+    }
+
+    Future<Optional<ConsulSession>> findLive(String id) {
+        return load(ConsulSession.keyOf(id)).map(loaded -> live(id));
+    }
+
+    Future<List<ConsulSession>> findAllLive() {
+        return cluster.list(RECORDS, true)
+                .compose(items -> FutureSequence.forEachInBatches(items, item -> add(Optional.of(item))))
+                .map(added -> allLive());
+    }
+
+    private Future<Void> load(Bytes key) {
+        return cluster.read(key).compose(this::add);
+    }
+
+    /** Only a write ends a session that is due. Otherwise a late renewal could bring the session back (S2). */
+    private Future<Void> add(Optional<ListedKey> found) {
+        if (found.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        ListedKey stored = found.get();
+        ConsulSession session = ConsulSession.of(stored);
+        if (!session.isLive() || cluster.wallClock() < session.endsAt()) {
+            sessions.put(stored.key(), session);
+            return Future.succeededFuture();
+        }
+        Action.Saved sameExpiry = new Action.Saved(stored.version(), stored.expiresAt());
+        Action end = new Action.Put(stored.value().orElseThrow(), ConsulSession.ENDED, Action.NO_TTL, Optional.of(sameExpiry));
+        return cluster.write(stored.key(), end, Precondition.ifNextVersion(stored.version() + 1)).compose(decided -> load(stored.key()));
+    }
+
+    Optional<ConsulSession> live(String id) {
+        return Optional.ofNullable(sessions.get(ConsulSession.keyOf(id))).filter(ConsulSession::isLive);
+    }
+
+    List<ConsulSession> allLive() {
+        return sessions.values().stream().filter(ConsulSession::isLive).toList();
+    }
+
+    /** All keys of a session appear free from the moment of its end, although their rows still name it (S3). */
+    Optional<ConsulEntry> visible(ListedKey stored) {
+        ConsulEntry entry = ConsulEntry.of(stored);
+        return entry.isHeld() && live(entry.session()).isEmpty() ? entry.afterSession() : Optional.of(entry);
+    }
+
+    long lockDelayLeft(ListedKey stored) {
+        ConsulSession holder = sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
+        return holder == null ? 0 : holder.lockDelayLeft(cluster.wallClock());
+    }
+}

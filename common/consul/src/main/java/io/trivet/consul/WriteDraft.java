@@ -1,0 +1,199 @@
+package io.trivet.consul;
+
+import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.UUID;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.ArrayList;
+import io.vertx.core.Future;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Bytes;
+import io.trivet.auth.User;
+
+/** Applies operations in memory to the keys that were read, and derives the writes and their conditions (K3). */
+final class WriteDraft {
+    /** Patroni looks for the first two words. */
+    static final String INVALID_SESSION = "invalid session: it has ended or never existed. Nothing was changed. Create a new session.";
+
+    private static final String OTHER_INDEX = "The key does not have this index.";
+    private static final String NOT_HELD = "The session does not hold the key.";
+
+    /** Marks a result that keeps the index 0, even if a later operation writes its key. */
+private static final long ABSENT = -1;
+
+/** Always holds. But a shared prefix without a home refuses it, and no write could be atomic there. */
+    private static final Precondition.Match NEEDS_HOME = new Precondition.Match.Tags(List.of(RowStamp.NONE));
+
+    private final List<ConsulOperation> operations;
+    private final SessionLookup sessions;
+    private final User user;
+    private final Map<Bytes, ListedKey> stored = new HashMap<>();
+    private final Map<Bytes, ConsulEntry> entries = new HashMap<>();
+    private final Set<Bytes> changed = new HashSet<>();
+    private final List<ConsulEntry> results = new ArrayList<>();
+    private final Map<Integer, String> errors = new TreeMap<>();
+
+    /** @param errors the reason for each failed operation, by its position. With any error, nothing was changed. */
+    record Result(List<ConsulEntry> entries, Map<Integer, String> errors) {}
+
+    WriteDraft(List<ConsulOperation> operations, List<ListedKey> read, SessionLookup sessions, User user) {
+        this.operations = operations;
+        this.sessions = sessions;
+        this.user = user;
+        for (ListedKey item : read) {
+            stored.put(item.key(), item);
+            sessions.visible(item).ifPresent(entry -> entries.put(item.key(), entry));
+        }
+        forEachOperation(this::checkLockDelay);
+        if (errors.isEmpty()) {
+            forEachOperation(this::apply);
+        }
+    }
+
+    static Set<Bytes> keysToRead(List<ConsulOperation> operations) {
+        Set<Bytes> keys = new HashSet<>();
+        operations.forEach(operation -> keys.add(operation.key()));
+        operations.stream().filter(ConsulOperation::isLock).forEach(lock -> keys.add(delayKey(lock.key())));
+        return keys;
+    }
+
+    private static Bytes delayKey(Bytes key) {
+        return ClusterAccess.recordKey("delays/" + UUID.nameUUIDFromBytes(key.array()));
+    }
+
+    /** @param step returns the reason if the operation fails */
+    private void forEachOperation(Function<ConsulOperation, Optional<String>> step) {
+        IntStream.range(0, operations.size()).forEach(i -> step.apply(operations.get(i)).ifPresent(reason -> errors.put(i, reason)));
+    }
+
+    private Optional<String> checkLockDelay(ConsulOperation operation) {
+        Bytes key = operation.key();
+        boolean delayed = operation.isLock() && (lockDelayLeft(key) > 0 || stored.containsKey(delayKey(key)));
+        return delayed ? Optional.of("The lock delay of the key's last holder has not passed.") : Optional.empty();
+    }
+
+    private long lockDelayLeft(Bytes key) {
+        return stored.containsKey(key) ? sessions.lockDelayLeft(stored.get(key)) : 0;
+    }
+
+    private Optional<String> apply(ConsulOperation operation) {
+        boolean exists = entries.containsKey(operation.key());
+        ConsulEntry entry = entries.getOrDefault(operation.key(), ConsulEntry.empty(operation.key()));
+        boolean hasIndex = operation.index() != ConsulEntry.PENDING && operation.index() == entry.modifyIndex();
+        boolean hasSession = exists && entry.session().equals(operation.session());
+        ConsulEntry next = entry.withValue(operation.value(), operation.flags());
+        return switch (operation.verb()) {
+            case SET -> set(next);
+            case CAS -> hasIndex || !exists && operation.index() == 0 ? set(next) : Optional.of(OTHER_INDEX);
+            case LOCK -> lock(next, operation.session());
+            case UNLOCK -> hasSession && entry.isHeld() ? unlock(next) : Optional.of(NOT_HELD);
+            case DELETE -> delete(entry.key());
+            case DELETE_CAS -> hasIndex || !exists ? delete(entry.key()) : Optional.of(OTHER_INDEX);
+            case GET -> exists ? report(entry) : Optional.of("The key does not exist.");
+            case GET_OR_EMPTY -> report(exists ? entry : entry.withIndex(ABSENT));
+            case CHECK_INDEX -> hasIndex ? reportWithoutValue(entry) : Optional.of(OTHER_INDEX);
+            // Vault gives up its leadership after these words.
+            case CHECK_SESSION -> hasSession ? reportWithoutValue(entry) : Optional.of("failed session check. " + NOT_HELD);
+            case CHECK_NOT_EXISTS -> exists ? Optional.of("The key exists.") : Optional.empty();
+        };
+    }
+
+    private Optional<String> set(ConsulEntry next) {
+        return put(next.withHolder(next.session(), next.ephemeral(), 0));
+    }
+
+    private Optional<String> lock(ConsulEntry next, String id) {
+        Optional<ConsulSession> session = sessions.live(id);
+        if (session.isEmpty()) {
+            return Optional.of(INVALID_SESSION);
+        }
+        session.get().requireUsableBy(user);
+        if (next.isHeld() && !next.session().equals(id)) {
+            return Optional.of("Another session holds the key.");
+        }
+        return put(next.withHolder(id, session.get().deletesKeys(), next.lockIndex() + (next.isHeld() ? 0 : 1)));
+    }
+
+    private Optional<String> unlock(ConsulEntry next) {
+        sessions.live(next.session()).orElseThrow().requireUsableBy(user);
+        return put(next.withHolder("", false, next.lockIndex()));
+    }
+
+    /** Skips a write that changes nothing (K4), unless the index would then tell the user a hidden value. */
+    private Optional<String> put(ConsulEntry next) {
+        Bytes key = next.key();
+        boolean expires = stored.containsKey(key) && stored.get(key).expiresAt() != KeyState.NEVER;
+        if (!next.equals(entries.get(key)) || expires || !user.read().covers(key)) {
+            entries.put(key, next.withIndex(ConsulEntry.PENDING));
+            changed.add(key);
+        }
+        return reportWithoutValue(entries.get(key));
+    }
+
+    private Optional<String> delete(Bytes key) {
+        entries.remove(key);
+        if (stored.containsKey(key)) {
+            changed.add(key);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> reportWithoutValue(ConsulEntry entry) {
+        return report(entry.withValue(Bytes.EMPTY, entry.flags()));
+    }
+
+    private Optional<String> report(ConsulEntry entry) {
+        results.add(entry);
+        return Optional.empty();
+    }
+
+    /** Returns empty if a key or a session has changed since the read. Nothing was written then. */
+    Future<Optional<Result>> commit(ClusterAccess cluster) {
+        // Several operations may get the same large value.
+cluster.requireOneResponse(results.stream().mapToLong(entry -> entry.value().length()).sum());
+changed.removeIf(key -> !stored.containsKey(key) && !entries.containsKey(key));
+        if (changed.isEmpty() || !errors.isEmpty()) {
+            return Future.succeededFuture(Optional.of(toResult(Map.of())));
+        }
+        Map<Bytes, Precondition> conditions = new HashMap<>();
+        keysToRead(operations).forEach(key -> conditions.put(key, unchanged(key)));
+        // A session that was live during the read must be live at the commit (S5).
+        sessions.allLive().forEach(session -> conditions.put(session.stored().key(), session.whileLive()));
+        List<Item> writes = new ArrayList<>();
+        for (Bytes key : changed) {
+            writes.add(new Item(key, entries.containsKey(key) ? entries.get(key).toPut() : new Action.Delete()));
+            long delayMillis = lockDelayLeft(key);
+            if (delayMillis > 0) {
+                // The key forgets its last holder, so the lock delay needs its own record (S4).
+                writes.add(new Item(delayKey(key), new Action.Put(Bytes.EMPTY, "", delayMillis)));
+                conditions.putIfAbsent(delayKey(key), Precondition.NONE);
+            }
+        }
+        return cluster.commit(conditions, writes).map(replies -> replies.map(this::toResult));
+    }
+
+    private Precondition unchanged(Bytes key) {
+        return stored.containsKey(key)
+                ? new Precondition(new Precondition.Match.Tags(List.of(stored.get(key).etag())), NEEDS_HOME, Precondition.ANY_VERSION)
+                : Precondition.ifAbsent();
+    }
+
+    private Result toResult(Map<Bytes, WriteReply> replies) {
+        results.replaceAll(entry -> entry.modifyIndex() == ConsulEntry.PENDING && replies.containsKey(entry.key())
+                ? entry.withIndex(ConsulEntry.indexOf(replies.get(entry.key()).fencingNumber()))
+                : entry.withIndex(Math.max(0, entry.modifyIndex())));
+        return new Result(results, errors);
+    }
+}
