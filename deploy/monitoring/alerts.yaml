@@ -131,9 +131,9 @@ groups:
       - alert: TrivetRequestsFailing
         expr: |
           sum by (cluster, namespace, job) (
-            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics", status=~"5.."}[5m]))
+            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics|.*/leader", status=~"5.."}[5m]))
           / sum by (cluster, namespace, job) (
-            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics"}[5m])) > 0.05
+            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics|.*/leader"}[5m])) > 0.05
         for: 10m
         labels: {severity: critical}
         annotations:

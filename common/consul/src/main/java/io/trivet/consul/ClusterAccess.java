@@ -42,7 +42,7 @@ import io.trivet.core.FutureSequence;
  */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
-private static final ProblemException NOT_READ = new ProblemException(ProblemType.UNAVAILABLE, "No worker answered a read. Nothing was changed. Retry it.");
+private static final ProblemException UNAVAILABLE = new ProblemException(ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
 
     /** An estimate for the objects of a key that a request holds. */
     private static final int BYTES_PER_KEY = 200;
@@ -79,7 +79,7 @@ private static final ProblemException NOT_READ = new ProblemException(ProblemTyp
     long millisLeft() {
         long millis = deadline - services.scheduler().nowMillis();
         if (millis <= 0) {
-            throw new ProblemException(ProblemType.UNAVAILABLE, "The keys are too busy or unavailable. Nothing was changed. Retry it.");
+            throw UNAVAILABLE;
         }
         return millis;
     }
@@ -89,7 +89,7 @@ private static final ProblemException NOT_READ = new ProblemException(ProblemTyp
             if (result instanceof GatewayResult.Found found) {
                 return found.row().flatMap(row -> ListedKey.of(key, row, true));
             }
-            throw NOT_READ;
+            throw UNAVAILABLE;
         });
     }
 
@@ -135,7 +135,7 @@ return items;
 
 void requireOneResponse(long bytes) {
 if (bytes > keys.settings().sizes().batch()) {
-throw new ProblemException(ProblemType.CONTENT_TOO_LARGE, "Its result exceeds MAX_BATCH_SIZE. Nothing was changed. Select fewer keys.");
+throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.");
 }
 reserve(bytes);
 }
@@ -150,7 +150,7 @@ reservedBytes = bytes;
 
 Future<SitePlan> sitePlan() {
         return new SiteRecords(this::submit).offer().map(offer -> offer.value().plan())
-                .recover(cause -> Future.failedFuture(NOT_READ));
+                .recover(cause -> Future.failedFuture(UNAVAILABLE));
     }
 
     /** Returns empty only if the condition has failed, so that the write can never take effect. */
@@ -182,8 +182,7 @@ Future<SitePlan> sitePlan() {
 
     static void requireOneTransaction(int keyCount) {
         if (keyCount > TransactionRequest.MAX_KEYS) {
-            throw new ProblemException(ProblemType.CONTENT_TOO_LARGE, "The limit is " + TransactionRequest.MAX_KEYS + " keys, including sessions and lock delays."
-                    + " Nothing was changed. Split the request, or use the command 'trivet'.");
+            throw ConsulFields.tooLarge("It has more than " + TransactionRequest.MAX_KEYS + " keys and sessions.");
         }
     }
 

@@ -21,6 +21,7 @@ import io.trivet.auth.Privilege;
 /** Assembles the routes of {@code CONSUL_PORT} on one event loop, and answers the questions about this node. */
 public final class ConsulApi {
     static final String RENEW = "/v1/session/renew/{name}";
+static final ProblemException NOT_READY = new ProblemException(ProblemType.UNAVAILABLE, "This node is not ready. Use another node.");
 
     private static final String KEY = "/v1/kv/{key}";
     private static final String DATACENTER = "dc1";
@@ -91,7 +92,7 @@ public final class ConsulApi {
 
     private String leader() {
         if (!services.backend().telemetry().ready().isHealthy()) {
-            throw new ProblemException(ProblemType.UNAVAILABLE, "This node is not ready. Use another node.");
+            throw NOT_READY;
         }
         return address.toString();
     }

@@ -1,5 +1,6 @@
 package io.trivet.consul;
 
+import io.trivet.core.data.KeyHash;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.Caller;
 import io.trivet.http.HttpApi;
@@ -25,6 +26,9 @@ import io.trivet.core.FutureSequence;
 /** A read of one key or of a prefix. Blocking queries that are equal share their reads. */
 record ConsulQuery(Form form, Bytes key, Bytes separator) {
     private static final int MAX_REMOVED_KEYS = 64;
+private static final long START_OF_2026 = 1_767_225_600;
+private static final long HASHES = 1 << 22;
+private static final long ABSENT = 3;
 
     enum Form { ENTRY, RAW, RECURSE, KEYS }
 
@@ -33,7 +37,7 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
      * @param holders the records of the sessions that hold the keys
      * @param changesAt the time at which the first key expires or the first holder is due
      */
-    record Result(Optional<byte[]> body, QueryIndex index, Set<Bytes> holders, long changesAt) {}
+    record Result(Optional<byte[]> body, long index, Set<Bytes> holders, long changesAt) {}
 
     static ConsulQuery of(ApiRequest request) {
         QueryParameters query = request.query();
@@ -92,12 +96,32 @@ private Future<List<ListedKey>> read(ClusterAccess cluster) {
             holders.add(holder.stored().key());
             changesAt = Math.min(changesAt, holder.endsAt());
         }
-        QueryIndex index = isPrefix() ? QueryIndex.ofPrefix(key, entries, writtenAt) : new QueryIndex.OfKey(entries.stream().map(ConsulEntry::modifyIndex).findAny());
+        long index = indexOf(entries, writtenAt);
         boolean isFound = !entries.isEmpty() || form == Form.KEYS && key.isEmpty();
         return new Result(isFound ? Optional.of(encode(entries)) : Optional.empty(), index, holders, changesAt);
     }
 
-    private byte[] encode(List<ConsulEntry> entries) {
+    /** A prefix's index is the time of its newest write, followed by a hash (I3). */
+private long indexOf(List<ConsulEntry> entries, long writtenAt) {
+if (!isPrefix()) {
+return entries.isEmpty() ? ABSENT : entries.get(0).modifyIndex();
+}
+long hash = KeyHash.hash(key.array());
+for (ConsulEntry entry : entries) {
+hash = KeyHash.hash(entry.key().array(), 0, entry.key().length(), hash + entry.modifyIndex());
+}
+return Math.max(1, writtenAt / 1_000 - START_OF_2026) * HASHES + Math.floorMod(hash, HASHES);
+}
+
+/** Returns the client's own index if nothing has changed. Otherwise it rises, even after a delete (I2, I4). */
+long indexFor(long clientIndex, long index) {
+if (!isPrefix()) {
+return index == ABSENT ? Math.max(ABSENT, clientIndex | 1) : index;
+}
+return Math.max(index, clientIndex + Math.floorMod(index - clientIndex, HASHES));
+}
+
+private byte[] encode(List<ConsulEntry> entries) {
         if (form == Form.RAW) {
             return entries.get(0).value().array();
         }
@@ -109,6 +133,6 @@ private Future<List<ListedKey>> read(ClusterAccess cluster) {
     ApiResponse toResponse(Result result, long clientIndex) {
         String type = form == Form.RAW ? RequestFieldParser.TEXT_PLAIN : ApiResponse.JSON;
         ApiResponse response = result.body.map(body -> ApiResponse.of(200).body(type, body)).orElseGet(() -> ApiResponse.of(404));
-        return ConsulDialect.withIndex(response, result.index.after(clientIndex));
+        return ConsulDialect.withIndex(response, indexFor(clientIndex, result.index));
     }
 }

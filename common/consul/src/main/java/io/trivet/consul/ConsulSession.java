@@ -1,5 +1,7 @@
 package io.trivet.consul;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import java.util.List;
 import java.time.Duration;
 import io.vertx.core.json.JsonObject;
@@ -28,7 +30,38 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
 
     private static final long MAX_LOCK_DELAY_MILLIS = 60_000;
 
-    static Bytes keyOf(String id) {
+    private static final String NO_CHECKS = "Trivet has no health checks. Set a TTL, and name no node or check.";
+
+/** Some clients send all fields that they receive, so the last three are ignored. */
+private static final String FIELDS = "Name, TTL, LockDelay, Behavior, Node, Checks, NodeChecks, ServiceChecks, ID, CreateIndex, ModifyIndex";
+
+static JsonObject parseFields(byte[] body) {
+ConsulFields given = new ConsulFields(body.length == 0 ? new byte[] {'{', '}'} : body, FIELDS);
+given.refuse(NO_CHECKS, "Node", "Checks", "NodeChecks", "ServiceChecks");
+String behavior = given.text("Behavior", "release");
+Duration ttl = ConsulFields.duration("TTL", given.text("TTL", "0"));
+boolean declinesChecks = Stream.of("Checks", "NodeChecks").map(given::json).anyMatch(Optional::isPresent);
+if (!List.of("release", "delete").contains(behavior)) {
+throw ConsulFields.invalid("'Behavior' must be release or delete.");
+} else if (ttl.isZero() && !declinesChecks) {
+throw ConsulFields.invalid(NO_CHECKS);
+} else if (!ttl.isZero() && ttl.toSeconds() < 1 || ttl.compareTo(Duration.ofDays(1)) > 0) {
+throw ConsulDialect.as500(ProblemType.MALFORMED_CONTENT, "Invalid Session TTL. Use 1s to 24h.");
+}
+return JsonObject.of("Name", given.text("Name", ""), "TTL", given.text("TTL", ""), "Behavior", behavior)
+.put("LockDelay", lockDelay(given).toNanos());
+}
+
+/** A small number counts seconds, and a large number nanoseconds. */
+private static Duration lockDelay(ConsulFields given) {
+if (given.json("LockDelay").filter(json -> json.array()[0] != '"').isEmpty()) {
+return ConsulFields.duration("LockDelay", given.text("LockDelay", "15s"));
+}
+long number = given.number("LockDelay");
+return number >= 0 && number < 1_000 ? Duration.ofSeconds(number) : Duration.ofNanos(number);
+}
+
+static Bytes keyOf(String id) {
         return ClusterAccess.recordKey("sessions/" + id);
     }
 

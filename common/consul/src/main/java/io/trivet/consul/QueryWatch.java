@@ -1,5 +1,14 @@
 package io.trivet.consul;
 
+import java.util.function.Predicate;
+import java.util.Map;
+import java.util.HashMap;
+import io.trivet.core.watch.WatchListener;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.Change;
+import io.trivet.core.data.Bytes;
 import java.util.Set;
 import java.util.Optional;
 import java.util.List;
@@ -35,13 +44,14 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
     private final Scheduler scheduler;
     private final ConsulQuery query;
     private final Runnable onClose;
-    private final QueryChanges changes;
+    private final Map<Bytes, WatchHub.Subscription> subscriptions = new HashMap<>();
     private final Set<Waiter> waiters = new LinkedHashSet<>();
-    private Optional<QueryIndex> index = Optional.empty();
+    private Optional<Long> index = Optional.empty();
     private Optional<ConsulQuery.Result> kept = Optional.empty();
     private RequestMemory.Ticket keptMemory;
     private Scheduler.Cancellable linger = () -> {};
-    private long startedReads;
+    private Scheduler.Cancellable due = () -> {};
+private long startedReads;
     private boolean needsRead = true;
     private boolean isBusy;
     private boolean isClosed;
@@ -52,7 +62,8 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
         this.query = query;
         this.onClose = onClose;
         this.keptMemory = services.memory().newTicket();
-        this.changes = new QueryChanges(services, query, this::requestRead, this::close);
+        watch(query.key(), change -> query.isPrefix() || change.key().equals(query.key()));
+subscriptions.get(query.key()).whenCovered(query.key()).onSuccess(covered -> requestRead());
     }
 
     private final class Waiter {
@@ -60,7 +71,7 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
         final long earlierReads = startedReads;
         final Caller caller;
         final long clientIndex;
-        Optional<QueryIndex> first = Optional.empty();
+        Optional<Long> first = Optional.empty();
         boolean isTimedOut;
 
         Waiter(Caller caller, long clientIndex) {
@@ -73,7 +84,7 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
             if (index.isEmpty()) {
                 return;
             }
-            long next = index.get().after(clientIndex);
+            long next = query.indexFor(clientIndex, index.get());
             if (startedReads == earlierReads) {
                 needsRead |= isTimedOut || next != clientIndex;
                 return;
@@ -107,7 +118,24 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
         return answer;
     }
 
-    private void requestRead() {
+    /** Throws a {@link ProblemException} if this node has too many watchers. */
+private void watch(Bytes prefix, Predicate<Change> matters) {
+WatchListener listener = event -> {
+if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
+close(ConsulApi.NOT_READY);
+} else if (event instanceof WatchEvent.Changed changed ? changed.changes().stream().anyMatch(matters) : event instanceof WatchEvent.Ready || event.mayChange(prefix)) {
+requestRead();
+}
+};
+subscriptions.computeIfAbsent(prefix, first -> services.watches().watchers().watch(new WatchFilter(prefix, false, false), Optional.empty(), listener).orElseThrow(() -> new ProblemException(ProblemType.UNAVAILABLE, "This node has reached MAX_WATCHERS.")));
+}
+
+/** Without a kept result, such as during a read, any session may be a holder. */
+private boolean mayEndHolder(Change change) {
+return change.metadata().contentType().equals(ConsulSession.ENDED) && kept.map(result -> result.holders().contains(change.key())).orElse(true);
+}
+
+private void requestRead() {
         needsRead = true;
         readIfNeeded();
     }
@@ -121,12 +149,12 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
         startedReads++;
         index = Optional.empty();
         dropResult();
-        changes.beforeRead();
+        
         // The read must not fail for all waiters if this one leaves, or loses its permission.
         Caller caller = waiters.iterator().next().caller.detached();
         long millis = services.keys().settings().timeouts().requestMillis();
         services.keys().calls().readForLongPoll(caller, millis, () -> query.run(services, caller, millis))
-                .onComplete(this::onResult, this::onFailure)
+                .map(this::onResult).onFailure(this::onFailure)
                 .eventually(() -> scheduler.delay(PAUSE_MILLIS))
                 .onComplete(paused -> {
                     isBusy = false;
@@ -134,11 +162,13 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
                 });
     }
 
-    private void onResult(ConsulQuery.Result result) {
-        if (isClosed) {
-            return;
-        }
-        index = Optional.of(result.index());
+    private Void onResult(ConsulQuery.Result result) {
+if (isClosed) {
+return null;
+} else if (!result.holders().isEmpty()) {
+watch(ConsulSession.PREFIX, this::mayEndHolder);
+}
+index = Optional.of(result.index());
         kept = Optional.of(result);
         List.copyOf(waiters).forEach(Waiter::check);
         keptMemory = services.memory().newTicket();
@@ -146,7 +176,10 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
         if (services.memory().bytes() > MAX_KEPT_BYTES) {
             dropResult();
         }
-        changes.afterRead(result);
+        due.cancel();
+long millis = Math.min(result.changesAt() - services.keys().wallClock(), Integer.MAX_VALUE);
+due = scheduler.schedule(Math.max(PAUSE_MILLIS, millis), this::requestRead);
+return null;
     }
 
     /** One change can wake more queries than the queues admit. They try again until their wait ends. */
@@ -168,7 +201,8 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
         if (!isClosed) {
             isClosed = true;
             onClose.run();
-            changes.cancel();
+            subscriptions.values().forEach(WatchHub.Subscription::cancel);
+due.cancel();
             dropResult();
             List.copyOf(waiters).forEach(waiter -> waiter.answer.tryFail(reason));
         }

@@ -5,18 +5,16 @@ import java.util.HashMap;
 import java.time.Duration;
 import io.vertx.core.Future;
 import io.trivet.http.server.Route;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.HttpApi;
 
 /** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
 final class ReadEndpoint implements Route.Endpoint {
-    /** {@code IDLE_TIMEOUT} may close a connection that is silent for longer (I7). */
-    private static final long MAX_WAIT_MILLIS = 30_000;
+    /** {@code IDLE_TIMEOUT} may close a connection that is silent for 30 s. Timers can be a little late (I7). */
+private static final long MAX_WAIT_MILLIS = 29_000;
 
-    /** No response has a higher index, and raising it could overflow. */
+/** No response has a higher index, and raising it could overflow. */
     private static final long MAX_INDEX = 1L << 62;
 
     private final HttpApi.Services services;
@@ -39,9 +37,6 @@ final class ReadEndpoint implements Route.Endpoint {
         if (index <= 1 || index > MAX_INDEX) {
             return query.run(services, request.caller(), services.keys().timeoutMillis(request)).map(result -> query.toResponse(result, 0));
         }
-        services.watches().readiness().refusal().ifPresent(detail -> {
-            throw new ProblemException(ProblemType.UNAVAILABLE, detail);
-        });
         request.caller().turn().leave();
         long waitMillis = wait.isZero() ? MAX_WAIT_MILLIS : Math.min(MAX_WAIT_MILLIS, wait.toMillis());
         return watches.computeIfAbsent(query, first -> new QueryWatch(services, query, () -> watches.remove(query)))

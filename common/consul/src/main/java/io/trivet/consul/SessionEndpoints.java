@@ -19,17 +19,11 @@ import io.trivet.core.data.Bytes;
 import io.trivet.auth.User;
 
 /** Serves {@code /v1/session}. */
-final class SessionEndpoints {
-    private final HttpApi.Services services;
-
-    SessionEndpoints(HttpApi.Services services) {
-        this.services = services;
-    }
-
-    Future<ApiResponse> create(ApiRequest request) {
+record SessionEndpoints(HttpApi.Services services) {
+Future<ApiResponse> create(ApiRequest request) {
         ClusterAccess cluster = admit(request);
         String id = UUID.randomUUID().toString();
-        JsonObject fields = SessionParser.parse(request.body())
+        JsonObject fields = ConsulSession.parseFields(request.body())
                 .put("ID", id)
                 .put("Node", services.backend().cluster().self().node().name())
                 .put(ConsulSession.OWNER, request.caller().user().name());
@@ -76,11 +70,8 @@ final class SessionEndpoints {
     /** Sessions are for users who may write at least one key. */
     private ClusterAccess admit(ApiRequest request) {
         List<Bytes> writable = request.caller().user().write().prefixes();
-        if (writable.isEmpty()) {
-            throw new ProblemException(ProblemType.KEY_NOT_ALLOWED, "Only users who may write keys can use sessions. Nothing was changed.");
-        }
-        request.caller().require(writable.get(0), new Action.Delete());
-        return new ClusterAccess(services, request);
+        request.caller().require(writable.isEmpty() ? Bytes.EMPTY : writable.get(0), new Action.Delete());
+return new ClusterAccess(services, request);
     }
 
     private static String id(ApiRequest request) {

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -32,7 +33,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
-    volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
+    final AtomicInteger pages = new AtomicInteger();
+volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
     volatile String readinessCheck = "map";
     volatile boolean listable = true;
@@ -46,7 +48,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Future<Page> page(Query query) {
-        failure.ifPresent(thrown -> {
+        pages.incrementAndGet();
+failure.ifPresent(thrown -> {
             throw thrown;
         });
         if (snapshotsHang && query.snapshot()) {

@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import java.util.function.Function;
 import io.trivet.core.consensus.apply.IntentApplier;
 import io.trivet.core.consensus.apply.WriteBatchApplier;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -55,7 +56,10 @@ final class InMemoryWorkers implements WorkerClient {
     volatile Behavior behavior = Behavior.HEALTHY;
     volatile Optional<Bytes> silentAbout = Optional.empty();
     volatile BiConsumer<Bytes, Row> onChange = (key, row) -> {};
-    private final ClusterMap map;
+    /** Delays each operation until its future completes. */
+volatile Function<Operation, Future<?>> gate = operation -> Future.succeededFuture();
+
+private final ClusterMap map;
     private final AtomicLong steps = new AtomicLong();
 
     InMemoryWorkers(ClusterMap map) {
@@ -78,7 +82,11 @@ final class InMemoryWorkers implements WorkerClient {
 
     @Override
     public Future<OperationResponse> send(int worker, OperationRequest send) {
-        sends.incrementAndGet();
+        return gate.apply(send.operation()).compose(open -> sendNow(send));
+}
+
+private Future<OperationResponse> sendNow(OperationRequest send) {
+sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Behavior.SILENT : behavior) {
             case HEALTHY -> respond(send);

@@ -73,7 +73,7 @@ public final class WatchEndpoint implements Endpoint {
                 "The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
     }
 
-    public static ProblemException cannotWatch() {
+    static ProblemException cannotWatch() {
         return new ProblemException(
                 ProblemType.OVERLOADED,
                 "This node has reached MAX_WATCHERS, or has not joined the cluster yet."

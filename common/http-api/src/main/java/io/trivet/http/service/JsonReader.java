@@ -161,11 +161,7 @@ public final class JsonReader {
         return parser.getLongValue();
     }
 
-    public boolean isNull() {
-return parser.currentToken() == JsonToken.VALUE_NULL;
-}
-
-public boolean isString() {
+    public boolean isString() {
         return parser.currentToken() == JsonToken.VALUE_STRING;
     }
 

@@ -1,0 +1,99 @@
+package io.trivet.http;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.List;
+import io.vertx.core.Promise;
+import io.trivet.fixture.Waits;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.data.Bytes;
+import io.trivet.auth.SampleUsers;
+
+final class ConsulBlockingQueryTest extends ConsulFixture {
+    /** Returns when the query waits, and its subscriptions are ready. Only an event can then wake it. */
+    private RawHttpClient block(String target, int watchers) {
+        RawHttpClient client = send("GET", target + "&index=" + index(get(target)), "");
+        Waits.awaitThat(() -> server.hub().watchers() == watchers);
+        Promise<Void> ready = Promise.promise();
+        server.run(() -> server.hub().watch(new WatchFilter(Bytes.utf8("none"), false), Optional.empty(), event -> ready.tryComplete())
+                .ifPresent(later -> ready.future().onSuccess(done -> later.cancel())));
+        Waits.await(ready.future());
+        get(target + "&index=2&wait=1ms");
+        return client;
+    }
+
+    /** I2, I4 */
+    @Test
+    void theIndexRisesWithEachChangeAndOnlyThen() {
+        for (String target : List.of("kv/p/?recurse", "kv/p/k?raw")) {
+            long last = index(get(target));
+            for (int i = 0; i < 4; i++) {
+                (i % 2 == 0 ? put("kv/p/k", "v") : delete("kv/p/k")).hasBody("true");
+                long next = index(get(target + "&wait=1ms&index=" + last));
+                assertTrue(next > last, target + " in step " + i);
+                last = index(get(target + "&wait=0.001s&index=" + next));
+                assertEquals(next, last);
+            }
+        }
+    }
+
+    @Test
+    void aNativeWriteWakesAQuery() {
+        RawHttpClient waiting = block("kv/p/?keys", 1);
+        assertEquals(0, server.metric("http.requests.active"));
+        server.put("/v1/kv/p/k", "v", OPERATOR);
+        answer(waiting).hasBody("[\"p/k\"]");
+    }
+
+    @Test
+    void aDestroyedHolderWakesAQuery() {
+        String id = hold("k", "delete", 0);
+        RawHttpClient waiting = block("kv/k?raw", 2);
+        destroy(id);
+        answer(waiting).is(404);
+    }
+
+    @Test
+    void aDueHolderAndAnExpiryWakeAQuery() {
+        hold("held", "delete", 0);
+        server.put("/v1/kv/expiring?ttl=200s", "v", OPERATOR);
+        List<String> targets = Stream.of("kv/held", "kv/expiring").map(key -> key + "?index=" + index(get(key))).toList();
+        server.workers.clockAhead.set(199_300);
+        targets.stream().map(target -> send("GET", target, "")).toList().forEach(waiting -> answer(waiting).is(404));
+    }
+
+    @Test
+    void equalQueriesShareTheirReads() {
+        String target = "kv/p/?recurse&wait=300ms&index=" + index(get("kv/p/?recurse"));
+        Stream.generate(() -> send("GET", target, "")).limit(100).toList().forEach(waiting -> answer(waiting).is(404));
+        assertTrue(server.backend.pages.get() < 20, server.backend.pages::toString);
+    }
+
+    @Test
+    void aQueryEndsWhenItsClientLeaves() {
+        block("kv/k?raw", 1).close();
+        Waits.awaitThat(() -> server.hub().watchers() == 0);
+    }
+
+    @Test
+    void aRevokedUserGetsNothingFromASharedRead() {
+        RawHttpClient revoked = block("kv/own-k?raw&token=reader", 1);
+        RawHttpClient allowed = block("kv/own-k?raw", 1);
+        users = SampleUsers.directory(List.of(SampleUsers.OPERATOR));
+        put("kv/own-k", "v");
+        answer(revoked).is(403);
+        answer(allowed).hasBody("v");
+    }
+
+    @Test
+    void aNodeThatIsNotReadySendsItsClientsAway() {
+        get("status/leader", "Accept: */*").hasBody("\"w1:8500\"");
+        RawHttpClient waiting = block("kv/k?raw", 1);
+        server.backend.ready = false;
+        get("status/leader").is(500);
+        answer(waiting).is(500);
+    }
+}

@@ -1,0 +1,82 @@
+package io.trivet.http;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.Test;
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.List;
+import java.util.Collections;
+import io.vertx.core.json.JsonObject;
+import io.trivet.core.data.Bytes;
+
+final class ConsulKeyTest extends ConsulFixture {
+    @Test
+    void bothPortsServeTheSameKeys() {
+        put("kv/a/b/?flags=18446744073709551615&dc=dc1&wait=3000ms", "v").hasBody("true");
+        server.get("/v1/kv/a/b/", OPERATOR).hasBody("v");
+        assertEquals("18446744073709551615", entry("a/b/").getString("Flags"));
+        server.post("/v1/kv/n/increment?ttl=60s", OPERATOR);
+        get("kv/?keys=True&separator=/&token=").hasBody("[\"a/\",\"n\"]");
+        put("kv/n", "1").hasBody("true");
+        server.workers.clockAhead.set(61_000);
+        get("kv/n?raw").hasBody("1");
+        delete("kv/?recurse=1").hasBody("true");
+        get("kv/?recurse").is(404);
+    }
+
+    @Test
+    void anOldIndexDoesNotMatchANewKey() {
+        put("kv/k?cas=0", "v").hasBody("true");
+        long first = index(get("kv/k"));
+        put("kv/k", "v").hasBody("true");
+        delete("kv/k?cas=" + first).hasBody("true");
+        put("kv/k", "v").hasBody("true");
+        put("kv/k?cas=" + first, "w").hasBody("false");
+    }
+
+    @Test
+    void aWriteThatLosesARaceKeepsTheNewHolder() {
+        interrupt(() -> send("PUT", "kv/k", "v"), operation -> !operation.isRead(), () -> hold("k", "release", 0)).hasBody("true");
+        assertTrue(entry("k").containsKey("Session"));
+        get("kv/k?raw").hasBody("v");
+    }
+
+    @Test
+    void writersOfOneKeyDoNotRepeatTheirAttempts() {
+        server.workers.gate = operation -> server.vertx.timer(1);
+        List<RawHttpClient> writers = IntStream.range(0, 100).mapToObj(i -> send("PUT", "kv/k", "v" + i)).toList();
+        writers.forEach(writer -> answer(writer).hasBody("true"));
+        assertTrue(server.workers.sends.get() < 400, server.workers.sends::toString);
+    }
+
+    @Test
+    void anUnknownOutcomeIsNeitherFalseNorRepeated() {
+        RawHttpResponse unknown = interrupt(() -> send("PUT", "kv/k?cas=0", "v"), operation -> !operation.isRead(),
+                () -> server.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY);
+        assertTrue(unknown.is(500).text().startsWith("Outcome unknown"));
+        assertEquals(1, server.workers.states.get(Bytes.utf8("k")).version());
+    }
+
+    @Test
+    void oversizedTransactionsChangeNothing() {
+        put("kv/large", "x".repeat(1 << 20)).hasBody("true");
+        JsonObject[] gets = Collections.nCopies(10, operation("get", "large")).toArray(JsonObject[]::new);
+        gets[0] = operation("set", "k");
+        put("txn", transaction(gets)).is(413);
+        String large = transaction(operation("set", "k").put("Value", "eHh4".repeat(400_000)));
+        assertTrue(put("txn", large).is(413).text().contains("is too large"));
+        get("kv/k").is(404);
+        put("txn", transaction(gets[0], gets[1])).is(200);
+    }
+
+    @Test
+    void unsupportedCallsAreRefused() {
+        get("catalog/services").is(501);
+        get("kv/k?dc=other").is(400);
+        get("kv/k?ns=other").is(400);
+        put("txn", transaction(operation("delete-tree", "k"))).is(400);
+        server.cluster.map = Optional.of(UNFINALIZED);
+        assertTrue(get("kv/k").is(500).text().contains("trivet upgrade finalize"));
+    }
+}

@@ -1,0 +1,133 @@
+package io.trivet.http;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import java.util.Map;
+import io.vertx.core.Promise;
+import io.trivet.fixture.Waits;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Operation;
+
+final class ConsulSessionTest extends ConsulFixture {
+    @Test
+    void aSessionExcludesOthersForTwiceItsTtlAfterEachRenewal() {
+        String id = hold("k", "release", 0);
+        server.workers.clockAhead.set(150_000);
+        put("session/renew/" + id, "").is(200);
+        server.workers.clockAhead.set(300_000);
+        String other = session("release", 0);
+        put("kv/k?acquire=" + other, "").hasBody("false");
+        server.workers.clockAhead.set(351_000);
+        put("kv/k?acquire=" + other, "").hasBody("true");
+        assertEquals(2, entry("k").getInteger("LockIndex"));
+    }
+
+    /** S2 */
+    @Test
+    void aLateRenewalCannotBringBackASession() {
+        String id = hold("k", "delete", 60);
+        interrupt(() -> send("PUT", "session/renew/" + id, ""), operation -> !operation.isRead(), () -> {
+            server.workers.clockAhead.set(201_000);
+            get("kv/k").is(404);
+        }).is(404);
+        get("kv/k").is(404);
+    }
+
+    /** S2 */
+    @Test
+    void aLateEndCannotUndoARenewal() {
+        String id = hold("k", "delete", 0);
+        server.workers.clockAhead.set(201_000);
+        interrupt(() -> send("GET", "kv/k", ""), operation -> !operation.isRead(), () -> {
+            server.workers.clockAhead.set(150_000);
+            put("session/renew/" + id, "").is(200);
+        }).is(200);
+    }
+
+    /** S3 */
+    @Test
+    void allKeysOfAnEndedSessionAreFree() {
+        String deleting = hold("p/a", "delete", 0);
+        put("kv/p/b?acquire=" + deleting, "").hasBody("true");
+        String releasing = hold("p/c", "release", 0);
+        long held = index(get("kv/p/c"));
+        destroy(deleting);
+        destroy(releasing);
+
+        get("kv/p/?keys").hasBody("[\"p/c\"]");
+        server.get("/v1/kv/p/a", OPERATOR).is(404);
+        assertNull(entry("p/c").getString("Session"));
+        put("kv/p/c?cas=" + held, "").hasBody("false");
+        put("kv/p/c?cas=" + index(get("kv/p/c")), "").hasBody("true");
+    }
+
+    /** S4 */
+    @Test
+    void theLockDelayOutlivesTheKey() {
+        destroy(hold("k", "delete", 50));
+        String acquire = "kv/k?acquire=" + session("release", 0);
+        get("kv/k").is(404);
+        put(acquire, "").hasBody("false");
+        delete("kv/k").hasBody("true");
+        put(acquire, "").hasBody("false");
+        server.workers.clockAhead.set(55_000);
+        put(acquire, "").hasBody("true");
+    }
+
+    /** S5 */
+    @Test
+    void aGuardedWriteFailsIfTheSessionEndsBeforeTheCommit() {
+        String id = hold("lock", "release", 0);
+        String guarded = transaction(operation("check-session", "lock").put("Session", id), operation("set", "data"));
+        interrupt(() -> send("PUT", "txn", guarded), step -> step.action().valueBytes() > 0, () -> destroy(id)).is(409);
+        get("kv/data").is(404);
+    }
+
+    /** S5 */
+    @Test
+    void anAcquisitionFailsIfTheSessionEndsBeforeTheCommit() {
+        String id = session("release", 0);
+        RawHttpResponse refusal = interrupt(() -> send("PUT", "kv/k?acquire=" + id, "v"), step -> step.action().valueBytes() > 0, () -> destroy(id));
+        assertTrue(refusal.is(500).text().startsWith("invalid session"));
+    }
+
+    /** S6 */
+    @Test
+    void aSnapshotAndItsSessionsShowOneMoment() {
+        String id = hold("p/old", "delete", 0);
+        RawHttpResponse listed = interrupt(() -> send("GET", "kv/p/?recurse", ""), Operation::isRead, () -> {
+            put("kv/p/new", "").hasBody("true");
+            destroy(id);
+        });
+        assertTrue(listed.is(200).text().contains("p/new"));
+    }
+
+    @Test
+    void sessionsThatNeedHealthChecksAreRefused() {
+        put("session/create", "").is(400);
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"web\"]}").is(400);
+        put("session/create", "{\"TTL\": \"10s\", \"Node\": \"n\"}").is(400);
+        get("session/list").hasBody("[]");
+        String id = put("session/create", "{\"checks\": [], \"Name\": null}").json().getString("ID");
+        put("session/renew/" + id, "").is(200);
+        server.workers.clockAhead.set(1_000_000);
+        assertTrue(get("session/list").text().contains(id));
+    }
+
+    @Test
+    void aSharedKeyCannotBeAcquired() {
+        SitePlan plan = SitePlan.NONE.next(Map.of("eu", "cluster"), Map.of("shared/", Optional.of("eu")));
+        SiteRecords records = new SiteRecords(server.api().services().backend().operations()::submit);
+        Promise<Void> stored = Promise.promise();
+        server.run(() -> records.storeOffer(new SiteOffer(plan, ProposedPlan.NONE), Precondition.NONE).onComplete(stored));
+        Waits.await(stored.future());
+        put("kv/shared/k?acquire=" + hold("local", "release", 0), "").is(400);
+    }
+}
