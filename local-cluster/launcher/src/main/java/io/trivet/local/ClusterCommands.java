@@ -71,6 +71,12 @@ final class ClusterCommands {
         private Optional<String> tls = Optional.empty();
 
         @Option(
+                names = "--consul",
+                negatable = true,
+                description = "Serves Consul's key-value API on each node's HTTP port + 500, such as 8500.")
+        private Optional<Boolean> consul = Optional.empty();
+
+        @Option(
                 names = "--sites",
                 paramLabel = "N",
                 description = "Starts 2 to 5 linked clusters instead, with their own data. Each has one worker by"
@@ -82,7 +88,7 @@ final class ClusterCommands {
                 throw UserError.usage("Use either --secure or --tls, not both.");
             }
             return new ClusterSpec.Overrides(
-                    workers, controllers, port, secure ? Optional.of(TlsMode.ALL) : tls.map(TlsMode::parse));
+                    workers, controllers, port, secure ? Optional.of(TlsMode.ALL) : tls.map(TlsMode::parse), consul);
         }
 
         @Override

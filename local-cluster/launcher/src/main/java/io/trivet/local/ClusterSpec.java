@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  *
  * @param replicas the replica count that the controllers were last started with
  * @param port the HTTP port of the first controller, from which all other ports are derived
+ * @param consul whether each node has a {@code CONSUL_PORT}
  */
-record ClusterSpec(Workers workers, int replicas, int controllers, int port, TlsMode tls) {
+record ClusterSpec(Workers workers, int replicas, int controllers, int port, TlsMode tls, boolean consul) {
     static final ClusterSpec DEFAULT = new ClusterSpec(4, 1, 8000);
 
     private static final int FULL_REPLICAS = 3;
@@ -28,11 +29,11 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     private static final int MAX_PORT = 44_000;
 
     ClusterSpec(int workers, int controllers, int port) {
-        this(Workers.first(workers), controllers, port, TlsMode.OFF);
+        this(Workers.first(workers), controllers, port, TlsMode.OFF, false);
     }
 
-    ClusterSpec(Workers workers, int controllers, int port, TlsMode tls) {
-        this(workers, replicasFor(workers), controllers, port, tls);
+    ClusterSpec(Workers workers, int controllers, int port, TlsMode tls, boolean consul) {
+        this(workers, replicasFor(workers), controllers, port, tls, consul);
     }
 
     ClusterSpec {
@@ -45,6 +46,9 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
         require(
                 controllers >= 0 && controllers <= MAX_CONTROLLERS,
                 "A local cluster must have 0 to " + MAX_CONTROLLERS + " controllers, not " + controllers + ".");
+        require(
+                !consul || controllers * CONTROLLER_PORT_STEP <= NodeSpec.CONSUL_PORT_OFFSET,
+                "--consul takes the ports of a sixth controller. Use at most 5 controllers, or --no-consul.");
         require(
                 port >= MIN_PORT && port <= MAX_PORT,
                 "--port must be from " + MIN_PORT + " to " + MAX_PORT + ", not " + port
@@ -74,14 +78,14 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     private List<NodeSpec> separateControllers() {
         return IntStream.rangeClosed(1, controllers)
                 .mapToObj(i -> new NodeSpec(
-                        NodeSpec.Role.CONTROLLER, i, port + (i - 1) * CONTROLLER_PORT_STEP, tls.usesHttps()))
+                        NodeSpec.Role.CONTROLLER, i, port + (i - 1) * CONTROLLER_PORT_STEP, tls.usesHttps(), consul))
                 .toList();
     }
 
     List<NodeSpec> workerNodes() {
         NodeSpec.Role role = controllers == 0 ? NodeSpec.Role.BOTH : NodeSpec.Role.WORKER;
         return workers.numbers().stream()
-                .map(number -> new NodeSpec(role, number, port + number, tls.usesHttps()))
+                .map(number -> new NodeSpec(role, number, port + number, tls.usesHttps(), consul))
                 .toList();
     }
 
@@ -108,6 +112,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 // A user who kills or stops a local worker wants to see the cluster react immediately.
                 .put("REPLACE_AFTER", "0s")
                 .put("STOP_TIMEOUT", "0s");
+        node.consulPort().ifPresent(consulPort -> settings.put("CONSUL_PORT", consulPort));
         if (node.runsController()) {
             JsonArray mapVoters = new JsonArray();
             workerNodes().stream()
@@ -132,11 +137,12 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 replicas,
                 overrides.controllers().orElse(controllers),
                 overrides.port().orElse(port),
-                overrides.tls().orElse(tls));
+                overrides.tls().orElse(tls),
+ overrides.consul().orElse(consul));
     }
 
     ClusterSpec with(Workers newWorkers) {
-        return new ClusterSpec(newWorkers, replicas, controllers, port, tls);
+        return new ClusterSpec(newWorkers, replicas, controllers, port, tls, consul);
     }
 
     ClusterSpec withoutRemoved() {
@@ -148,7 +154,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
      * the result only when you start the controllers with it.
      */
     ClusterSpec withRaisedReplicas() {
-        return new ClusterSpec(workers, Math.max(replicas, replicasFor(workers)), controllers, port, tls);
+        return new ClusterSpec(workers, Math.max(replicas, replicasFor(workers)), controllers, port, tls, consul);
     }
 
     ClusterSpec markRemoved(List<String> names) {
@@ -166,7 +172,8 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 .put("replicas", replicas)
                 .put("controllers", controllers)
                 .put("port", port)
-                .put("tls", tls.text());
+                .put("tls", tls.text())
+.put("consul", consul);
     }
 
     static ClusterSpec fromJson(JsonObject json) {
@@ -178,18 +185,19 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 json.getInteger("replicas"),
                 json.getInteger("controllers"),
                 json.getInteger("port"),
-                TlsMode.parse(Objects.requireNonNull(json.getString("tls"), "tls")));
+                TlsMode.parse(Objects.requireNonNull(json.getString("tls"), "tls")),
+json.getBoolean("consul", false));
     }
 
     private static List<Integer> integers(JsonArray json) {
         return json.stream().map(Integer.class::cast).toList();
     }
 
-    /** The values of {@code --workers}, {@code --controllers}, {@code --port} and {@code --tls}. */
+    /** The options of {@code up} that a cluster remembers. */
     record Overrides(
-            Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port, Optional<TlsMode> tls) {
+            Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port, Optional<TlsMode> tls, Optional<Boolean> consul) {
         static final Overrides NONE =
-                new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
         /** Returns the spec of a new cluster. */
         ClusterSpec applyTo(ClusterSpec defaults) {
@@ -197,7 +205,8 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                     workers.map(Workers::first).orElse(defaults.workers),
                     controllers.orElse(defaults.controllers),
                     port.orElse(defaults.port),
-                    tls.orElse(defaults.tls));
+                    tls.orElse(defaults.tls),
+consul.orElse(defaults.consul));
         }
     }
 

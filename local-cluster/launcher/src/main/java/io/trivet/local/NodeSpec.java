@@ -1,5 +1,7 @@
 package io.trivet.local;
 
+import java.util.Optional;
+import java.util.ArrayList;
 import io.trivet.controller.ControllerVerticle;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.settings.SettingGroup;
@@ -7,7 +9,7 @@ import io.trivet.worker.WorkerVerticle;
 import java.util.List;
 
 /** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
-record NodeSpec(Role role, int number, int httpPort, boolean https) {
+record NodeSpec(Role role, int number, int httpPort, boolean https, boolean consul) {
     enum Role {
         CONTROLLER,
         WORKER,
@@ -17,6 +19,9 @@ record NodeSpec(Role role, int number, int httpPort, boolean https) {
     // With the default HTTP ports, both offsets stay below the operating system's ephemeral port range.
     private static final int CLUSTER_PORT_OFFSET = 10_000;
     static final int POSTGRES_PORT_OFFSET = 20_000;
+
+    /** Gives the first node Consul's usual port, and leaves room for five controllers or sites below it. */
+    static final int CONSUL_PORT_OFFSET = 500;
 
     static String joinNames(List<NodeSpec> nodes, String separator) {
         return String.join(separator, nodes.stream().map(NodeSpec::name).toList());
@@ -46,8 +51,22 @@ record NodeSpec(Role role, int number, int httpPort, boolean https) {
         return httpPort + POSTGRES_PORT_OFFSET;
     }
 
+    Optional<Integer> consulPort() {
+        return consul ? Optional.of(httpPort + CONSUL_PORT_OFFSET) : Optional.empty();
+    }
+
     List<Integer> ports() {
-        return isWorker() ? List.of(httpPort, clusterPort(), postgresPort()) : List.of(httpPort, clusterPort());
+        List<Integer> ports = new ArrayList<>(List.of(httpPort, clusterPort()));
+        if (isWorker()) {
+            ports.add(postgresPort());
+        }
+        consulPort().ifPresent(ports::add);
+        return ports;
+    }
+
+    /** Returns the node's URL, followed by that of its Consul port, if it has one. */
+    String describeUrls() {
+        return url() + consulPort().map(port -> "  Consul API: " + LocalPorts.url(https, port)).orElse("");
     }
 
     String url() {

@@ -1,6 +1,5 @@
 package io.trivet.local;
 
-import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonObject;
@@ -60,7 +59,9 @@ record SitesReport(CommandContext context) {
     void printWelcome(boolean background) {
         Terminal terminal = context.terminal();
         terminal.println("\nThe sites are linked. Open their consoles in your browser:");
-        context.sites().names().forEach(site -> terminal.println("  %-8s %s".formatted(site, url(site))));
+        for (String site : context.sites().names()) {
+            terminal.println("  %-8s %s".formatted(site, controllerOf(site).describeUrls()));
+        }
         String prefix = context.commandPrefix();
         terminal.println("""
 
@@ -76,11 +77,11 @@ record SitesReport(CommandContext context) {
                   curl '%2$s/v1/kv/shared/plum?versions'
 
                 Address one site:  %1$s pause w1 --site us
-                List all commands: %1$s help""".formatted(prefix, url("eu"), url("us")));
+                List all commands: %1$s help""".formatted(prefix, controllerOf("eu").url(), controllerOf("us").url()));
         terminal.println("Stop all sites:    " + (background ? prefix + " down" : "press Ctrl-C"));
     }
 
-    private String url(String site) {
-        return LocalPorts.url(context.sites().directory(site).readSpec().port());
+    private NodeSpec controllerOf(String site) {
+        return context.sites().directory(site).readSpec().nodes().get(0);
     }
 }

@@ -25,7 +25,7 @@ final class StatusReport {
         List<NodeSpec> nodes = spec.withoutRemoved().nodes();
         for (NodeSpec node : nodes) {
             String role = node.isWorker() ? "worker (PostgreSQL on port " + node.postgresPort() + ")" : "controller";
-            terminal.println("  %-4s %s  %s".formatted(node.name(), node.url(), role));
+            terminal.println("  %-4s %s  %s".formatted(node.name(), node.describeUrls(), role));
         }
         printRemovedWorkers(spec);
         LocalSecurity security = context.cluster(spec).security();

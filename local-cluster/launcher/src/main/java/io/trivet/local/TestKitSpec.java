@@ -27,7 +27,7 @@ record TestKitSpec(int workers, int controllers, boolean realistic, boolean secu
 
     ClusterSpec onPort(int port) {
         return new ClusterSpec(
-                ClusterSpec.Workers.first(workers), controllers, port, secure ? TlsMode.ALL : TlsMode.OFF);
+                ClusterSpec.Workers.first(workers), controllers, port, secure ? TlsMode.ALL : TlsMode.OFF, false);
     }
 
     Optional<String> token() {

@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +9,6 @@ import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +36,35 @@ class ClusterSpecTest {
     void keepsItsWorkersIfTheirCountIsRepeated() {
         ClusterSpec changed = with(SPEC.workers().without(2).plus(1));
         ClusterSpec.Overrides overrides =
-                new ClusterSpec.Overrides(Optional.of(4), Optional.empty(), Optional.of(9000), Optional.empty());
+                LocalCommandLineTest.overrides("--workers=4", "--port=9000");
         assertEquals(List.of("c1", "w1", "w3", "w4", "w5"), names(changed.with(overrides)));
         assertEquals(9000, changed.with(overrides).port());
+    }
+
+    @Test
+    void remembersConsulForNewWorkersAndOtherPorts() {
+        ClusterSpec started = LocalCommandLineTest.overrides("--consul", "--workers=1").applyTo(SPEC);
+        assertEquals(List.of(8500, 8501), consulPorts(started));
+        ClusterSpec moved = ClusterSpec.fromJson(started.toJson())
+                .with(started.workers().plus(1))
+                .with(LocalCommandLineTest.overrides("--port=9000"))
+                .withRaisedReplicas();
+        assertEquals(List.of(9500, 9501, 9502), consulPorts(moved));
+        assertEquals(List.of(), consulPorts(moved.with(LocalCommandLineTest.overrides("--no-consul"))));
+    }
+
+    @Test
+    void aClusterOfAnOlderReleaseHasNoConsulPorts() {
+        JsonObject saved = SPEC.toJson();
+        saved.remove("consul");
+        assertEquals(List.of(), consulPorts(ClusterSpec.fromJson(saved)));
+    }
+
+    private static List<Integer> consulPorts(ClusterSpec spec) {
+        return spec.nodes().stream()
+                .map(node -> spec.settings(node).getInteger("CONSUL_PORT"))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Test
