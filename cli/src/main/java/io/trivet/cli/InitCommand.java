@@ -1,5 +1,6 @@
 package io.trivet.cli;
 
+import io.vertx.core.json.JsonObject;
 import io.trivet.certs.CertsCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,6 +58,9 @@ final class InitCommand implements Callable<Integer> {
 
     @Option(names = "--add", description = "Adds hosts to the cluster in that directory, and to its client file.")
     private boolean add;
+
+    @Option(names = "--consul", description = "Lets these hosts also serve Consul's key-value API, on port 8500.")
+    private boolean consul;
 
     private final Optional<Path> defaultClientFile;
 
@@ -131,7 +135,11 @@ final class InitCommand implements Callable<Integer> {
                 .toList();
         for (String host : hosts) {
             int number = existing.highestWorker() + 1 + hosts.indexOf(host);
-            files.writeHost(host, HostSettings.node(number, host, existing.settings()), urls);
+            JsonObject settings = HostSettings.node(number, host, existing.settings());
+            if (consul) {
+                settings.put("CONSUL_PORT", HostSettings.CONSUL_PORT);
+            }
+            files.writeHost(host, settings, urls);
             print("Created %s for the node w%d.", out.resolve(host), number);
         }
         Path clientFile = files.writeClientFile(urls);

@@ -132,6 +132,16 @@ final class InitCommandTest {
     }
 
     @Test
+    void theConsulPortIsOptionalAndPassesToAddedHosts(@TempDir Path other) throws IOException {
+        assertNull(new JsonObject(files(out).get("10.0.0.1/node.json")).getValue("CONSUL_PORT"));
+        run(0, other, "--consul a b c");
+        run(0, other, "--add d");
+        for (String host : List.of("a", "c", "d")) {
+            assertEquals(8500, new JsonObject(files(other).get(host + "/node.json")).getInteger("CONSUL_PORT"));
+        }
+    }
+
+    @Test
     void commandsUseTheClientFileOnlyForItsOwnUrls() throws IOException {
         String token = files(out).get("admin.token").strip();
 

@@ -58,7 +58,7 @@ final class DevelopmentMode {
         String dataDir = value("DATA_DIR").orElse("your PostgreSQL");
         out.printf(
                 """
-                Trivet is ready for development. Its console is at %1$s
+                Trivet is ready for development. Its console is at %1$s%4$s
                 It is a single node, so it survives no failure.%2$s
                 %3$s
 
@@ -73,7 +73,8 @@ final class DevelopmentMode {
                         : " It has no users, so every client may do everything.",
                 dataDir.equals(temporary)
                         ? "Its data is temporary, so fsync is off. To keep data, set TRIVET_DATA_DIR."
-                        : "Its data is in " + dataDir + ".");
+                        : "Its data is in " + dataDir + ".",
+ value("CONSUL_PORT").filter(port -> !port.equals("off")).map(port -> "\nIt serves Consul's key-value API on port " + port + ".").orElse(""));
         out.flush();
     }
 

@@ -50,6 +50,7 @@ public final class NodeMain implements Callable<Integer> {
     private static final Map<String, String> VERTICLES =
             Map.of("worker", "io.trivet.worker.WorkerVerticle", "controller", ControllerRole.Provider.VERTICLE);
     private static final long STOP_TIMEOUT_MINUTES = 2;
+    private static final int CONSUL_PORT = 8500;
 
     /** A restarted container may get a new address. */
     private static final int DNS_CACHE_SECONDS = 2;
@@ -70,6 +71,11 @@ public final class NodeMain implements Callable<Integer> {
             description = "Runs a whole cluster in this one node, for development. It needs no settings. Its data is"
                     + " temporary unless you set DATA_DIR.")
     private boolean dev;
+
+    @Option(
+            names = "--consul",
+            description = "Also serves Consul's key-value API, on port 8500 unless you set CONSUL_PORT.")
+    private boolean consul;
 
     @Option(
             names = "--check",
@@ -184,8 +190,9 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     private JsonObject readSettings() {
+ JsonObject defaults = consul ? JsonObject.of("CONSUL_PORT", CONSUL_PORT) : new JsonObject();
         try {
-            return settingsFile == null ? new JsonObject() : new JsonObject(Files.readString(settingsFile));
+            return settingsFile == null ? defaults : defaults.mergeIn(new JsonObject(Files.readString(settingsFile)));
         } catch (IOException e) {
             throw wrongUsage("Cannot read " + settingsFile + " (" + e + ").");
         } catch (DecodeException e) {
