@@ -193,6 +193,11 @@ spec:
                       description: A Secret whose "users.json" has further users. A change needs no restart.
                       type: string
                       minLength: 1
+                consul:
+                  description: >-
+                    If true, the Service also serves Consul's key-value API, on port 8500. It needs Trivet 1.1.
+                    A change restarts one node at a time.
+                  type: boolean
                 certificateSecret:
                   description: >-
                     A Secret with ca.crt, tls.crt and tls.key for all nodes, such as one of cert-manager. By default,

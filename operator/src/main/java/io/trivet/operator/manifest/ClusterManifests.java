@@ -32,6 +32,7 @@ public final class ClusterManifests {
     /** The annotation that tells a worker the zone of its machine. */
     public static final String ZONE = "trivet.io/zone";
 
+    private static final int CONSUL_PORT = 8500;
     private static final long MEMORY_FOR_POSTGRES_DEFAULTS = 512 << 20;
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
     private static final JsonMapper JSON =
@@ -85,7 +86,12 @@ public final class ClusterManifests {
     /** @param open if false, the Service selects no pod. Deleting it would lose its address and its annotations. */
     public List<HasMetadata> clientService(boolean open) {
         JsonNode selector = JSON.valueToTree(open ? cluster.labels() : cluster.labels("none"));
-        return objects("client-service", values().set("selector", selector));
+        ObjectNode values = values().set("selector", selector);
+        if (cluster.servesConsul()) {
+            // With a named target, the Service skips the pods that have not yet restarted with this port.
+            values.putObject("consulPort").put("name", "consul").put("port", CONSUL_PORT).put("targetPort", "consul");
+        }
+        return objects("client-service", values);
     }
 
     public List<HasMetadata> networkPolicy() {
@@ -93,6 +99,9 @@ public final class ClusterManifests {
         if (cluster.has("/postgres/external")) {
             values.putObject("postgresPort")
                     .put("port", spec.at("/postgres/external/port").asInt(5432));
+        }
+        if (cluster.servesConsul()) {
+            values.putObject("consulPort").put("port", CONSUL_PORT);
         }
         ArrayNode sitePorts = values.putArray("sitePorts");
         cluster.sites()
@@ -148,9 +157,17 @@ public final class ClusterManifests {
     }
 
     private JsonNode controllerPod() {
-        List<String> files = new ArrayList<>(List.of("node-pod", "controller-pod"));
+        List<String> files = nodeFiles("controller-pod");
         addControllerRole(files);
         return pod(nodeValues("controller"), files);
+    }
+
+    private List<String> nodeFiles(String ofRole) {
+        List<String> files = new ArrayList<>(List.of("node-pod", ofRole));
+        if (cluster.servesConsul()) {
+            files.add("consul-port");
+        }
+        return files;
     }
 
     private void addControllerRole(List<String> files) {
@@ -173,7 +190,7 @@ public final class ClusterManifests {
         ArrayNode options = values.putArray("postgresOptions");
         postgresSettings().forEach((name, value) -> options.add("--" + name + "=" + value));
 
-        List<String> files = new ArrayList<>(List.of("node-pod", "worker-pod"));
+        List<String> files = nodeFiles("worker-pod");
         files.add(cluster.has("/postgres/sidecar") ? "sidecar-postgres" : "external-postgres");
         if (cluster.has("/postgres/external/caSecret")) {
             files.add("external-postgres-tls");
@@ -187,6 +204,9 @@ public final class ClusterManifests {
         input.withObject("/workers").remove("count");
         input.withObject("/postgres/sidecar").remove("storage");
         input.withObject("/http").remove("usersSecret");
+        if (cluster.servesConsul()) {
+            input.put("consul", true);
+        }
         if (!cluster.hasSeparateControllers()) {
             addControllerRole(files);
             files.add("both-roles");

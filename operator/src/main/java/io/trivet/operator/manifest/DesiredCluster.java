@@ -54,6 +54,10 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
         return spec.at("/http/tls").asBoolean();
     }
 
+    boolean servesConsul() {
+        return spec.path("consul").asBoolean();
+    }
+
     public DesiredSites sites() {
         return new DesiredSites(spec.path("sites"));
     }

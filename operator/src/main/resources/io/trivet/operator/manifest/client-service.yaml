@@ -7,3 +7,4 @@ spec:
   selector: <selector>
   ports:
     - {name: http, port: 8000, targetPort: http}
+    - <consulPort>

@@ -7,7 +7,7 @@ spec:
   podSelector: {matchLabels: <labels.nodes>}
   policyTypes: [Ingress, Egress]
   ingress:
-    - ports: [{port: 8000}]
+    - ports: [{port: 8000}, <consulPort>]
     - from: [{podSelector: {matchLabels: <labels.nodes>}}]
       ports: [{port: 5701}, {port: 5702}]
   egress:

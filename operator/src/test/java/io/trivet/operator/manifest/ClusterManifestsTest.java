@@ -118,6 +118,8 @@ final class ClusterManifestsTest {
             controllers: {count: 3}                                    | true
             sites: {tokenSecret: a}                                    | true
             sites: {caSecret: a}                                       | true
+            consul: true                                               | true
+            consul: false                                              | false
             sites: {name: eu, plan: {prefixes: {a/: {}}}}              | false
             workers: {count: 9}                                        | false
             controllers: {count: 0}                                    | false
@@ -181,6 +183,7 @@ final class ClusterManifestsTest {
                 image: a
                 replicationFactor: 7
                 partitions: 64
+                consul: true
                 http: {tls: false}
                 postgres: {external: {host: "pg-{ordinal}.example.com", port: 6432, passwordSecret: p, caSecret: c}}
                 """;
@@ -202,7 +205,7 @@ final class ClusterManifestsTest {
 
     @Test
     void theDefinitionOffersEverySettingThatTheOperatorLeavesToUsers() {
-        String external = "{image: a, postgres: {external: {host: h, passwordSecret: p, caSecret: c}}}";
+        String external = "{image: a, consul: true, postgres: {external: {host: h, passwordSecret: p, caSecret: c}}}";
         Set<String> taken = new TreeSet<>(List.of(
                 "TOKEN",
                 "HTTP_AUTH",
@@ -253,6 +256,20 @@ final class ClusterManifestsTest {
     void theNodesMayCallThePortsOfOtherSites() {
         String policy = KUBERNETES.asJson(new ClusterManifests(demo(LINKED)).networkPolicy());
         assertTrue(policy.contains("{\"port\":53},{\"port\":80},{\"port\":443},{\"port\":8443}]"), policy);
+    }
+
+    @Test
+    void clientsReachTheConsulPortOfEveryNode() {
+        String spec = SEPARATE + "consul: true";
+        for (PodTemplateSpec pod : List.of(workerPod(spec), controllerPod(spec))) {
+            assertEquals("8500", environment(pod).get("TRIVET_CONSUL_PORT"));
+            assertTrue(KUBERNETES.asJson(pod).contains("{\"containerPort\":8500,\"name\":\"consul\"}"));
+        }
+        ClusterManifests manifests = new ClusterManifests(demo(spec));
+        String service = KUBERNETES.asJson(manifests.clientService(true));
+        assertTrue(service.contains("\"port\":8500,\"targetPort\":\"consul\""), service);
+        String policy = KUBERNETES.asJson(manifests.networkPolicy());
+        assertTrue(policy.contains("\"ingress\":[{\"ports\":[{\"port\":8000},{\"port\":8500}]}"), policy);
     }
 
     @Test
