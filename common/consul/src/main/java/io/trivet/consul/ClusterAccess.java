@@ -1,40 +1,40 @@
 package io.trivet.consul;
 
-import io.vertx.core.buffer.Buffer;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
-import io.vertx.core.Future;
-import io.trivet.http.transaction.TransactionResponses;
-import io.trivet.http.transaction.TransactionEndpoint;
-import io.trivet.http.service.OutcomeMapper;
-import io.trivet.http.service.ListParameters;
-import io.trivet.http.service.KeyValueService;
-import io.trivet.http.server.RequestMemory;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.Caller;
-import io.trivet.http.server.ApiRequest;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.HttpApi;
-import io.trivet.core.watch.WatchFilter;
-import io.trivet.core.transaction.TransactionRequest.Item;
-import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.core.transaction.TransactionOutcome;
-import io.trivet.core.sharing.SitePlan;
-import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.routing.GatewayRequest;
-import io.trivet.core.link.SiteRecords;
-import io.trivet.core.data.WriteReply;
-import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.Condition;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.FutureSequence;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.transaction.TransactionOutcome;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.http.HttpApi;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.ListParameters;
+import io.trivet.http.service.OutcomeMapper;
+import io.trivet.http.transaction.TransactionEndpoint;
+import io.trivet.http.transaction.TransactionResponses;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads and writes keys for one request, within its deadline, its queues and its memory. This class acts with the
@@ -42,7 +42,8 @@ import io.trivet.core.FutureSequence;
  */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
-private static final ProblemException UNAVAILABLE = new ProblemException(ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
+    private static final ProblemException UNAVAILABLE = new ProblemException(
+            ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
 
     /** An estimate for the objects of a key that a request holds. */
     private static final int BYTES_PER_KEY = 200;
@@ -68,7 +69,9 @@ private static final ProblemException UNAVAILABLE = new ProblemException(Problem
 
     /** Returns a key that no client can name, because it is not UTF-8. */
     static Bytes recordKey(String name) {
-        return Bytes.of(Buffer.buffer(WatchFilter.GATEWAY_RECORDS.array()).appendString("consul/" + name).getBytes());
+        return Bytes.of(Buffer.buffer(WatchFilter.GATEWAY_RECORDS.array())
+                .appendString("consul/" + name)
+                .getBytes());
     }
 
     long wallClock() {
@@ -96,9 +99,14 @@ private static final ProblemException UNAVAILABLE = new ProblemException(Problem
     /** Returns those of the keys that exist, as they were at one moment. */
     Future<List<ListedKey>> readAll(Set<Bytes> names) {
         if (names.size() == 1) {
-            return read(names.iterator().next()).map(found -> hold(found.stream().toList()));
+            return read(names.iterator().next())
+                    .map(found -> hold(found.stream().toList()));
         }
-        return run(List.of(), names.stream().map(key -> new Item(key, new Action.Get())).toList())
+        return run(
+                        List.of(),
+                        names.stream()
+                                .map(key -> new Item(key, new Action.Get()))
+                                .toList())
                 .map(decided -> decided.reads().entrySet().stream()
                         .flatMap(row -> ListedKey.of(row.getKey(), row.getValue(), true).stream())
                         .toList())
@@ -116,40 +124,44 @@ private static final ProblemException UNAVAILABLE = new ProblemException(Problem
     /** Joins all pages. They do not show one moment. */
     Future<List<ListedKey>> list(KeySpan span, boolean values) {
         List<ListedKey> all = new ArrayList<>();
-        Future<Void> listed = FutureSequence.repeat(Bytes.EMPTY, after -> page(span, after, values).map(page -> {
-            all.addAll(page.items());
-            requireOneResponse(bytesOf(all));
-return page.next().map(more -> all.get(all.size() - 1).key());
-        }));
+        Future<Void> listed = FutureSequence.repeat(
+                Bytes.EMPTY,
+                after -> page(span, after, values).map(page -> {
+                    all.addAll(page.items());
+                    requireOneResponse(bytesOf(all));
+                    return page.next().map(more -> all.get(all.size() - 1).key());
+                }));
         return listed.map(all);
     }
 
     private static long bytesOf(List<ListedKey> items) {
-return items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum();
-}
+        return items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum();
+    }
 
-private List<ListedKey> hold(List<ListedKey> items) {
-reserve(bytesOf(items));
-return items;
-}
+    private List<ListedKey> hold(List<ListedKey> items) {
+        reserve(bytesOf(items));
+        return items;
+    }
 
-void requireOneResponse(long bytes) {
-if (bytes > keys.settings().sizes().batch()) {
-throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.");
-}
-reserve(bytes);
-}
+    void requireOneResponse(long bytes) {
+        if (bytes > keys.settings().sizes().batch()) {
+            throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.");
+        }
+        reserve(bytes);
+    }
 
-/** A repeated read replaces the earlier result, so it reuses that memory. */
-private void reserve(long bytes) {
-if (bytes > reservedBytes) {
-ticket.reserveResponse(bytes - reservedBytes);
-reservedBytes = bytes;
-}
-}
+    /** A repeated read replaces the earlier result, so it reuses that memory. */
+    private void reserve(long bytes) {
+        if (bytes > reservedBytes) {
+            ticket.reserveResponse(bytes - reservedBytes);
+            reservedBytes = bytes;
+        }
+    }
 
-Future<SitePlan> sitePlan() {
-        return new SiteRecords(this::submit).offer().map(offer -> offer.value().plan())
+    Future<SitePlan> sitePlan() {
+        return new SiteRecords(this::submit)
+                .offer()
+                .map(offer -> offer.value().plan())
                 .recover(cause -> Future.failedFuture(UNAVAILABLE));
     }
 
@@ -169,7 +181,8 @@ Future<SitePlan> sitePlan() {
     Future<Optional<Map<Bytes, WriteReply>>> commit(Map<Bytes, Precondition> conditions, List<Item> writes) {
         if (conditions.size() == 1) {
             Bytes key = writes.get(0).key();
-            return write(key, writes.get(0).action(), conditions.get(key)).map(done -> done.map(reply -> Map.of(key, reply)));
+            return write(key, writes.get(0).action(), conditions.get(key))
+                    .map(done -> done.map(reply -> Map.of(key, reply)));
         }
         List<Condition> all = new ArrayList<>();
         conditions.forEach((key, condition) -> all.add(new Condition.Matches(key, condition)));
@@ -190,12 +203,14 @@ Future<SitePlan> sitePlan() {
         HttpApiSettings.Sizes sizes = keys.settings().sizes();
         int readBytes = (int) Math.min(sizes.batch(), (long) items.size() * sizes.value());
         TransactionRequest.StoredLimit stored = TransactionEndpoint.storedLimit(sizes.value());
-        TransactionRequest request = new TransactionRequest(conditions, items, readBytes, stored, 0, millisLeft(), Optional.empty());
+        TransactionRequest request =
+                new TransactionRequest(conditions, items, readBytes, stored, 0, millisLeft(), Optional.empty());
         requireOneTransaction(request.weight());
         return keys.calls().run(caller, request).map(result -> TransactionResponses.requireCommitted(request, result));
     }
 
     private Future<GatewayResult> submit(GatewayRequest request) {
-        return Future.succeededFuture().compose(now -> keys.calls().submit(caller, request.withTimeoutMillis(millisLeft())));
+        return Future.succeededFuture()
+                .compose(now -> keys.calls().submit(caller, request.withTimeoutMillis(millisLeft())));
     }
 }

@@ -1,34 +1,36 @@
 package io.trivet.consul;
 
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.Future;
-import io.trivet.settings.HostPort;
-import io.trivet.http.server.Route;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.secure.Https;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.HttpApi;
 import io.trivet.auth.Privilege;
+import io.trivet.http.HttpApi;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.secure.Https;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.Route;
+import io.trivet.settings.HostPort;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Assembles the routes of {@code CONSUL_PORT} on one event loop, and answers the questions about this node. */
 public final class ConsulApi {
     static final String RENEW = "/v1/session/renew/{name}";
-static final ProblemException NOT_READY = new ProblemException(ProblemType.UNAVAILABLE, "This node is not ready. Use another node.");
+    static final ProblemException NOT_READY =
+            new ProblemException(ProblemType.UNAVAILABLE, "This node is not ready. Use another node.");
 
     private static final String KEY = "/v1/kv/{key}";
     private static final String DATACENTER = "dc1";
-    private static final int SMALL_BODY_BYTES = 4 << 10;
+    private static final int SMALL_BODY_BYTES = 1 << 10;
 
     /** Clients add these to any request. Go's client does so even with {@code wait}. */
-    private static final List<String> COMMON_PARAMETERS = List.of("dc", "token", "stale", "consistent", "pretty", "wait");
+    private static final List<String> COMMON_PARAMETERS =
+            List.of("dc", "token", "stale", "consistent", "pretty", "wait");
 
     private final HttpApi.Services services;
     private final HostPort address;
@@ -67,7 +69,8 @@ static final ProblemException NOT_READY = new ProblemException(ProblemType.UNAVA
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Route.Endpoint endpoint, String... own) {
         routes.add(Route.of(method, path, Route.Kind.DATA, Privilege.KEYS, checked(endpoint))
-                .withParameters(Stream.concat(COMMON_PARAMETERS.stream(), Stream.of(own)).toArray(String[]::new))
+                .withParameters(Stream.concat(COMMON_PARAMETERS.stream(), Stream.of(own))
+                        .toArray(String[]::new))
                 .withDisconnects(Route.Disconnects.NOTICED)
                 .withBodyLimit(maxBodyBytes));
     }

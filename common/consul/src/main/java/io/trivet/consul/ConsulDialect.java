@@ -1,25 +1,26 @@
 package io.trivet.consul;
 
-import io.vertx.core.json.Json;
-import java.util.stream.Stream;
-import java.util.List;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.MultiMap;
-import io.trivet.http.server.Route;
-import io.trivet.http.server.RequestTarget;
-import io.trivet.http.server.QueryParameters;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.Dialect;
-import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Dialect;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.QueryParameters;
+import io.trivet.http.server.RequestTarget;
+import io.trivet.http.server.Route;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.Json;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The tokens, errors and headers that Consul's clients expect. */
 final class ConsulDialect implements Dialect {
     private static final String STATUS = "status";
 
     static ApiResponse json(int status, Object body) {
-        return ApiResponse.of(status).body(ApiResponse.JSON, Json.encodeToBuffer(body).getBytes());
+        return ApiResponse.of(status)
+                .body(ApiResponse.JSON, Json.encodeToBuffer(body).getBytes());
     }
 
     static ApiResponse withIndex(ApiResponse response, long index) {
@@ -35,7 +36,9 @@ final class ConsulDialect implements Dialect {
 
     @Override
     public List<String> authorization(MultiMap headers, RequestTarget target) {
-        return Stream.concat(QueryParameters.parse(target.query()).get("token").stream(), headers.getAll("X-Consul-Token").stream())
+        return Stream.concat(
+                        QueryParameters.parse(target.query()).get("token").stream(),
+                        headers.getAll("X-Consul-Token").stream())
                 .filter(token -> !token.isEmpty())
                 .findFirst()
                 .map(token -> List.of("Bearer " + token))
@@ -47,15 +50,24 @@ final class ConsulDialect implements Dialect {
         String detail = problem.getMessage();
         return switch (problem.type()) {
             case UNAUTHENTICATED -> ApiResponse.text(403, detail);
-            case METHOD_NOT_ALLOWED -> ApiResponse.text(405, detail).withHeader(HttpHeaders.ALLOW, problem.header(HttpHeaders.ALLOW).orElseThrow());
+            case METHOD_NOT_ALLOWED ->
+                ApiResponse.text(405, detail)
+                        .withHeader(
+                                HttpHeaders.ALLOW,
+                                problem.header(HttpHeaders.ALLOW).orElseThrow());
             // OpenTofu splits its state after these words.
             case CONTENT_TOO_LARGE -> ApiResponse.text(413, "The request is too large. " + detail);
             // Patroni retries only this status.
             case OVERLOADED, UNAVAILABLE, UPGRADE_NOT_FINALIZED -> ApiResponse.text(500, detail);
-            case OUTCOME_UNKNOWN -> ApiResponse.text(500, "Outcome unknown: the write may or may not take effect. Read the data.");
-            case INTERNAL_ERROR -> ApiResponse.text(500, "Outcome unknown after an internal error. See this node's log.");
-            case NO_SUCH_PATH -> ApiResponse.text(501, "Trivet serves only the keys, sessions and transactions of Consul's API."
-                    + " Turn off service discovery and registration in your program.");
+            case OUTCOME_UNKNOWN ->
+                ApiResponse.text(500, "Outcome unknown: the write may or may not take effect. Read the data.");
+            case INTERNAL_ERROR ->
+                ApiResponse.text(500, "Outcome unknown after an internal error. See this node's log.");
+            case NO_SUCH_PATH ->
+                ApiResponse.text(
+                        501,
+                        "Trivet serves only the keys, sessions and transactions of Consul's API."
+                                + " Turn off service discovery and registration in your program.");
             default -> ApiResponse.text(problem.toJson().getInteger(STATUS), detail);
         };
     }

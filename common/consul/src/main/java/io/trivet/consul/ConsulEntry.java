@@ -1,16 +1,16 @@
 package io.trivet.consul;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Base64;
-import java.math.BigInteger;
-import io.vertx.core.json.JsonObject;
-import io.trivet.http.service.RequestFieldParser;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A key as Consul's clients see it. The fields beside the value are parameters of the key's media type.
@@ -18,11 +18,21 @@ import io.trivet.core.data.Bytes;
  * @param session the ID of the holder, or ""
  * @param ephemeral whether the end of that session deletes the key
  */
-record ConsulEntry(Bytes key, Bytes value, long flags, String session, boolean ephemeral, long lockIndex, long createIndex, long modifyIndex) {
+record ConsulEntry(
+        Bytes key,
+        Bytes value,
+        long flags,
+        String session,
+        boolean ephemeral,
+        long lockIndex,
+        long createIndex,
+        long modifyIndex) {
     /** The index of a write that is not committed yet. */
     static final long PENDING = 0;
 
-    /** Users can write any media type through the other APIs. Only this exact form has a meaning. */
+    private static final long MAX_18_DIGITS = 999_999_999_999_999_999L;
+
+/** Users can write any media type through the other APIs. Only this exact form has a meaning. */
     private static final Pattern TYPE = Pattern.compile(RequestFieldParser.OCTET_STREAM
             + "(?:;consul-flags=(?<flags>\\d{1,20}))?"
             + "(?:;consul-session=(?<session>[0-9a-f-]{36})(?<ephemeral>;consul-behavior=delete)?)?"
@@ -45,8 +55,15 @@ record ConsulEntry(Bytes key, Bytes value, long flags, String session, boolean e
         if (!type.matches()) {
             return new ConsulEntry(stored.key(), value, 0, "", false, 0, index, index);
         }
-        return new ConsulEntry(stored.key(), value, number(type.group("flags"), 0), Objects.toString(type.group("session"), ""),
-                type.group("ephemeral") != null, number(type.group("lock"), 0), number(type.group("create"), index), index);
+        return new ConsulEntry(
+                stored.key(),
+                value,
+                number(type.group("flags"), 0),
+                Objects.toString(type.group("session"), ""),
+                type.group("ephemeral") != null,
+                number(type.group("lock"), 0),
+                number(type.group("create"), index),
+                index);
     }
 
     private static long number(String digits, long absent) {
@@ -58,7 +75,7 @@ record ConsulEntry(Bytes key, Bytes value, long flags, String session, boolean e
                 + parameter("flags", flags)
                 + (isHeld() ? ";consul-session=" + session : "")
                 + (ephemeral ? ";consul-behavior=delete" : "")
-                + parameter("lock", lockIndex)
+                + parameter("lock", Math.min(lockIndex, MAX_18_DIGITS))
                 + parameter("create", createIndex);
         return new Action.Put(value, type, Action.NO_TTL);
     }
@@ -73,7 +90,9 @@ record ConsulEntry(Bytes key, Bytes value, long flags, String session, boolean e
 
     /** Returns the key as it appears once its session has ended (S3). */
     Optional<ConsulEntry> afterSession() {
-        return ephemeral ? Optional.empty() : Optional.of(withHolder("", false, lockIndex).withIndex(modifyIndex + 2));
+        return ephemeral
+                ? Optional.empty()
+                : Optional.of(withHolder("", false, lockIndex).withIndex(modifyIndex + 2));
     }
 
     ConsulEntry withValue(Bytes newValue, long newFlags) {

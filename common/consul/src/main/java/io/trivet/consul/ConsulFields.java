@@ -1,20 +1,20 @@
 package io.trivet.consul;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashMap;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.time.Duration;
-import java.math.BigInteger;
-import io.trivet.http.service.RequestFieldParser;
-import io.trivet.http.service.JsonReader;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ApiRequest;
 import io.trivet.core.data.Bytes;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.JsonReader;
+import io.trivet.http.service.RequestFieldParser;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Parses the numbers, durations and JSON objects of requests. */
 final class ConsulFields {
@@ -22,50 +22,56 @@ final class ConsulFields {
     private static final Pattern DURATION_PART = Pattern.compile("\\G(\\d+\\.?\\d*+|\\.\\d+)(ns|us|µs|ms|s|m|h)");
     private static final int MAX_DURATION_CHARS = 64;
 
-    private static final Map<String, Double> NANOS = Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
+    private static final Map<String, Double> NANOS =
+            Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
 
     private final Map<String, Bytes> fields = new HashMap<>();
 
-/** Reads a JSON object. The case of its names does not matter, and null or "" means that a field is absent. */
-ConsulFields(byte[] json, String knownNames) {
-List<String> known = List.of(knownNames.split(", "));
-JsonReader.read(json, input -> {
-input.object("A session or an operation", given -> {
-Optional<String> name = known.stream().filter(given::equalsIgnoreCase).findAny();
-fields.put(name.orElseThrow(() -> input.unknownField(given, knownNames)), Bytes.of(input.verbatim()));
-});
-return fields.values().removeAll(List.of(Bytes.utf8("null"), Bytes.utf8("\"\"")));
-});
-}
+    /** Reads a JSON object. The case of its names does not matter, and null or "" means that a field is absent. */
+    ConsulFields(byte[] json, String knownNames) {
+        List<String> known = List.of(knownNames.split(", "));
+        JsonReader.read(json, input -> {
+            input.object("A session or an operation", given -> {
+                Optional<String> name =
+                        known.stream().filter(given::equalsIgnoreCase).findAny();
+                fields.put(name.orElseThrow(() -> input.unknownField(given, knownNames)), Bytes.of(input.verbatim()));
+            });
+            return fields.values().removeAll(List.of(Bytes.utf8("null"), Bytes.utf8("\"\"")));
+        });
+    }
 
-Optional<Bytes> json(String name) {
-return Optional.ofNullable(fields.get(name));
-}
+    Optional<Bytes> json(String name) {
+        return Optional.ofNullable(fields.get(name));
+    }
 
-String text(String name, String absent) {
-return json(name).map(json -> JsonReader.read(json.array(), input -> input.longString(name))).orElse(absent);
-}
+    String text(String name, String absent) {
+        return json(name)
+                .map(json -> JsonReader.read(json.array(), input -> input.longString(name)))
+                .orElse(absent);
+    }
 
-long number(String name) {
-return unsigned(name, json(name).map(Bytes::text).orElse("0"));
-}
+    long number(String name) {
+        return unsigned(name, json(name).map(Bytes::text).orElse("0"));
+    }
 
-/** Refuses these fields, unless they are empty arrays. */
-void refuse(String reason, String... names) {
-if (Stream.of(names).flatMap(name -> json(name).stream()).anyMatch(json -> !json.text().matches("\\[\\s*]"))) {
-throw invalid(reason);
-}
-}
+    /** Refuses these fields, unless they are empty arrays. */
+    void refuse(String reason, String... names) {
+        if (Stream.of(names)
+                .flatMap(name -> json(name).stream())
+                .anyMatch(json -> !json.text().matches("\\[\\s*]"))) {
+            throw invalid(reason);
+        }
+    }
 
     static ProblemException invalid(String detail) {
         return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail + " Nothing was changed.");
     }
 
     static ProblemException tooLarge(String detail) {
-return new ProblemException(ProblemType.CONTENT_TOO_LARGE, detail + " Nothing was changed. Split the request.");
-}
+        return new ProblemException(ProblemType.CONTENT_TOO_LARGE, detail + " Nothing was changed. Split the request.");
+    }
 
-static Bytes prefix(ApiRequest request) {
+    static Bytes prefix(ApiRequest request) {
         return request.pathVariable().isEmpty() ? Bytes.EMPTY : RequestFieldParser.keyFromPath(request.pathVariable());
     }
 
@@ -88,5 +94,4 @@ static Bytes prefix(ApiRequest request) {
         }
         throw invalid("'" + name + "' must be a duration, such as 15s or 1.5m.");
     }
-
 }

@@ -1,36 +1,41 @@
 package io.trivet.consul;
 
-import io.trivet.core.data.KeyHash;
-import io.trivet.http.server.RequestMemory;
-import io.trivet.http.server.Caller;
-import io.trivet.http.HttpApi;
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashSet;
-import java.util.ArrayList;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.Future;
-import io.trivet.http.service.RequestFieldParser;
-import io.trivet.http.server.QueryParameters;
-import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.ApiRequest;
-import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.FutureSequence;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyHash;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.http.HttpApi;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.QueryParameters;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** A read of one key or of a prefix. Blocking queries that are equal share their reads. */
 record ConsulQuery(Form form, Bytes key, Bytes separator) {
     private static final int MAX_REMOVED_KEYS = 64;
-private static final long START_OF_2026 = 1_767_225_600;
-private static final long HASHES = 1 << 22;
-private static final long ABSENT = 3;
+    private static final long START_OF_2026 = 1_767_225_600;
+    private static final long HASHES = 1 << 22;
+    private static final long ABSENT = 3;
 
-    enum Form { ENTRY, RAW, RECURSE, KEYS }
+    enum Form {
+        ENTRY,
+        RAW,
+        RECURSE,
+        KEYS
+    }
 
     /**
      * @param body empty for the status 404
@@ -43,7 +48,10 @@ private static final long ABSENT = 3;
         QueryParameters query = request.query();
         if (query.has("keys")) {
             Optional<String> separator = query.get("separator").filter(text -> !text.isEmpty());
-            return new ConsulQuery(Form.KEYS, ConsulFields.prefix(request), separator.map(RequestFieldParser::key).orElse(Bytes.EMPTY));
+            return new ConsulQuery(
+                    Form.KEYS,
+                    ConsulFields.prefix(request),
+                    separator.map(RequestFieldParser::key).orElse(Bytes.EMPTY));
         } else if (query.has("recurse")) {
             return new ConsulQuery(Form.RECURSE, ConsulFields.prefix(request), Bytes.EMPTY);
         }
@@ -56,15 +64,15 @@ private static final long ABSENT = 3;
     }
 
     Future<Result> run(HttpApi.Services services, Caller caller, long timeoutMillis) {
-RequestMemory.Ticket ticket = services.memory().newTicket();
-ClusterAccess cluster = new ClusterAccess(services, caller, ticket, timeoutMillis);
-SessionLookup sessions = new SessionLookup(cluster);
-return sessions.readWithHolders(() -> read(cluster), List.of())
-.compose(items -> removeDeleted(items, sessions, cluster).map(removed -> toResult(items, sessions)))
-.andThen(done -> ticket.release());
-}
+        RequestMemory.Ticket ticket = services.memory().newTicket();
+        ClusterAccess cluster = new ClusterAccess(services, caller, ticket, timeoutMillis);
+        SessionLookup sessions = new SessionLookup(cluster);
+        return sessions.readWithHolders(() -> read(cluster), List.of())
+                .compose(items -> removeDeleted(items, sessions, cluster).map(removed -> toResult(items, sessions)))
+                .andThen(done -> ticket.release());
+    }
 
-private Future<List<ListedKey>> read(ClusterAccess cluster) {
+    private Future<List<ListedKey>> read(ClusterAccess cluster) {
         KeySpan span = new KeySpan(key, Bytes.EMPTY, Bytes.EMPTY, false, separator, Bytes.EMPTY);
         return switch (form) {
             case ENTRY, RAW -> cluster.readAll(Set.of(key));
@@ -75,8 +83,15 @@ private Future<List<ListedKey>> read(ClusterAccess cluster) {
 
     /** Removes some rows that already appear deleted. After a failure, a later read does it (S7). */
     private static Future<Void> removeDeleted(List<ListedKey> items, SessionLookup sessions, ClusterAccess cluster) {
-        List<ListedKey> deleted = items.stream().filter(item -> sessions.visible(item).isEmpty() && sessions.lockDelayLeft(item) == 0).limit(MAX_REMOVED_KEYS).toList();
-        return FutureSequence.forEachConcurrently(deleted, item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag())).mapEmpty()).otherwiseEmpty();
+        List<ListedKey> deleted = items.stream()
+                .filter(item -> sessions.visible(item).isEmpty() && sessions.lockDelayLeft(item) == 0)
+                .limit(MAX_REMOVED_KEYS)
+                .toList();
+        return FutureSequence.forEachConcurrently(
+                        deleted,
+                        item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag()))
+                                .mapEmpty())
+                .otherwiseEmpty();
     }
 
     private Result toResult(List<ListedKey> items, SessionLookup sessions) {
@@ -102,26 +117,26 @@ private Future<List<ListedKey>> read(ClusterAccess cluster) {
     }
 
     /** A prefix's index is the time of its newest write, followed by a hash (I3). */
-private long indexOf(List<ConsulEntry> entries, long writtenAt) {
-if (!isPrefix()) {
-return entries.isEmpty() ? ABSENT : entries.get(0).modifyIndex();
-}
-long hash = KeyHash.hash(key.array());
-for (ConsulEntry entry : entries) {
-hash = KeyHash.hash(entry.key().array(), 0, entry.key().length(), hash + entry.modifyIndex());
-}
-return Math.max(1, writtenAt / 1_000 - START_OF_2026) * HASHES + Math.floorMod(hash, HASHES);
-}
+    private long indexOf(List<ConsulEntry> entries, long writtenAt) {
+        if (!isPrefix()) {
+            return entries.isEmpty() ? ABSENT : entries.get(0).modifyIndex();
+        }
+        long hash = KeyHash.hash(key.array());
+        for (ConsulEntry entry : entries) {
+            hash = KeyHash.hash(entry.key().array(), 0, entry.key().length(), hash + entry.modifyIndex());
+        }
+        return Math.max(1, writtenAt / 1_000 - START_OF_2026) * HASHES + Math.floorMod(hash, HASHES);
+    }
 
-/** Returns the client's own index if nothing has changed. Otherwise it rises, even after a delete (I2, I4). */
-long indexFor(long clientIndex, long index) {
-if (!isPrefix()) {
-return index == ABSENT ? Math.max(ABSENT, clientIndex | 1) : index;
-}
-return Math.max(index, clientIndex + Math.floorMod(index - clientIndex, HASHES));
-}
+    /** Returns the client's own index if nothing has changed. Otherwise it rises, even after a delete (I2, I4). */
+    long indexFor(long clientIndex, long index) {
+        if (!isPrefix()) {
+            return index == ABSENT ? Math.max(ABSENT, clientIndex | 1) : index;
+        }
+        return Math.max(index, clientIndex + Math.floorMod(index - clientIndex, HASHES));
+    }
 
-private byte[] encode(List<ConsulEntry> entries) {
+    private byte[] encode(List<ConsulEntry> entries) {
         if (form == Form.RAW) {
             return entries.get(0).value().array();
         }
@@ -132,7 +147,8 @@ private byte[] encode(List<ConsulEntry> entries) {
 
     ApiResponse toResponse(Result result, long clientIndex) {
         String type = form == Form.RAW ? RequestFieldParser.TEXT_PLAIN : ApiResponse.JSON;
-        ApiResponse response = result.body.map(body -> ApiResponse.of(200).body(type, body)).orElseGet(() -> ApiResponse.of(404));
+        ApiResponse response =
+                result.body.map(body -> ApiResponse.of(200).body(type, body)).orElseGet(() -> ApiResponse.of(404));
         return ConsulDialect.withIndex(response, indexFor(clientIndex, result.index));
     }
 }

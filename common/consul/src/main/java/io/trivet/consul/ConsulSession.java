@@ -1,17 +1,17 @@
 package io.trivet.consul;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
-import java.time.Duration;
-import io.vertx.core.json.JsonObject;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.Bytes;
 import io.trivet.auth.User;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The record of a session.
@@ -32,33 +32,33 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
 
     private static final String NO_CHECKS = "Trivet has no health checks. Set a TTL, and name no node or check.";
 
-/** Some clients send all fields that they receive, so the last three are ignored. */
-private static final String FIELDS = "Name, TTL, LockDelay, Behavior, Node, Checks, NodeChecks, ServiceChecks, ID, CreateIndex, ModifyIndex";
+    /** Some clients send all fields that they receive, so the last three are ignored. */
+    private static final String FIELDS =
+            "Name, TTL, LockDelay, Behavior, Node, Checks, NodeChecks, ServiceChecks, ID, CreateIndex, ModifyIndex";
 
-static JsonObject parseFields(byte[] body) {
-ConsulFields given = new ConsulFields(body.length == 0 ? new byte[] {'{', '}'} : body, FIELDS);
-given.refuse(NO_CHECKS, "Node", "Checks", "NodeChecks", "ServiceChecks");
-String behavior = given.text("Behavior", "release");
-Duration ttl = ConsulFields.duration("TTL", given.text("TTL", "0"));
-boolean declinesChecks = Stream.of("Checks", "NodeChecks").map(given::json).anyMatch(Optional::isPresent);
-if (!List.of("release", "delete").contains(behavior)) {
-throw ConsulFields.invalid("'Behavior' must be release or delete.");
-} else if (ttl.isZero() && !declinesChecks) {
-throw ConsulFields.invalid(NO_CHECKS);
-} else if (!ttl.isZero() && ttl.toSeconds() < 1 || ttl.compareTo(Duration.ofDays(1)) > 0) {
-throw ConsulDialect.as500(ProblemType.MALFORMED_CONTENT, "Invalid Session TTL. Use 1s to 24h.");
-}
-return JsonObject.of("Name", given.text("Name", ""), "TTL", given.text("TTL", ""), "Behavior", behavior)
-.put("LockDelay", lockDelay(given).toNanos());
-}
+    static JsonObject parseFields(byte[] body) {
+        ConsulFields given = new ConsulFields(body.length == 0 ? new byte[] {'{', '}'} : body, FIELDS);
+        given.refuse(NO_CHECKS, "Node", "Checks", "NodeChecks", "ServiceChecks");
+        String behavior = given.text("Behavior", "release");
+        Duration ttl = ConsulFields.duration("TTL", given.text("TTL", "0"));
+        boolean declinesChecks =
+                Stream.of("Checks", "NodeChecks").map(given::json).anyMatch(Optional::isPresent);
+        if (!List.of("release", "delete").contains(behavior)) {
+            throw ConsulFields.invalid("'Behavior' must be release or delete.");
+        } else if (ttl.isZero() && !declinesChecks) {
+            throw ConsulFields.invalid(NO_CHECKS);
+        } else if (!ttl.isZero() && ttl.toSeconds() < 1 || ttl.compareTo(Duration.ofDays(1)) > 0) {
+            throw ConsulDialect.as500(ProblemType.MALFORMED_CONTENT, "Invalid Session TTL. Use 1s to 24h.");
+        }
+        return JsonObject.of("Name", given.text("Name", ""), "TTL", given.text("TTL", ""), "Behavior", behavior)
+                .put("LockDelay", lockDelay(given).toNanos());
+    }
 
-/** A small number counts seconds, and a large number nanoseconds. */
-private static Duration lockDelay(ConsulFields given) {
-if (given.json("LockDelay").filter(json -> json.array()[0] != '"').isEmpty()) {
-return ConsulFields.duration("LockDelay", given.text("LockDelay", "15s"));
-}
-long number = given.number("LockDelay");
-return number >= 0 && number < 1_000 ? Duration.ofSeconds(number) : Duration.ofNanos(number);
+    /** A small number counts seconds, and a large number nanoseconds. */
+    private static Duration lockDelay(ConsulFields given) {
+        Optional<String> number = given.json("LockDelay").map(Bytes::text).filter(json -> json.matches("\\d+"));
+Optional<String> withUnit = number.map(digits -> digits + (digits.length() <= 3 ? "s" : "ns"));
+return ConsulFields.duration("LockDelay", withUnit.orElseGet(() -> given.text("LockDelay", "15s")));
 }
 
 static Bytes keyOf(String id) {
@@ -66,7 +66,8 @@ static Bytes keyOf(String id) {
     }
 
     static ConsulSession of(ListedKey stored) {
-        return new ConsulSession(stored, new JsonObject(stored.value().orElseThrow().text()));
+        return new ConsulSession(
+                stored, new JsonObject(stored.value().orElseThrow().text()));
     }
 
     /** Clients rely on a session that lasts twice its TTL (S1). */
@@ -86,7 +87,9 @@ static Bytes keyOf(String id) {
     }
 
     long lockDelayLeft(long wallClock) {
-        long delay = Math.min(MAX_LOCK_DELAY_MILLIS, Duration.ofNanos(fields.getLong("LockDelay")).toMillis());
+        long delay = Math.min(
+                MAX_LOCK_DELAY_MILLIS,
+                Duration.ofNanos(fields.getLong("LockDelay")).toMillis());
         return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - wallClock));
     }
 
@@ -106,7 +109,9 @@ static Bytes keyOf(String id) {
 
     void requireUsableBy(User user) {
         if (!isUsableBy(user)) {
-            throw new ProblemException(ProblemType.KEY_NOT_ALLOWED, "The session belongs to another user. Nothing was changed. Create your own session.");
+            throw new ProblemException(
+                    ProblemType.KEY_NOT_ALLOWED,
+                    "The session belongs to another user. Nothing was changed. Create your own session.");
         }
     }
 

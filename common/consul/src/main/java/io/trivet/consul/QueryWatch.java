@@ -1,27 +1,27 @@
 package io.trivet.consul;
 
-import java.util.function.Predicate;
-import java.util.Map;
-import java.util.HashMap;
-import io.trivet.core.watch.WatchListener;
-import io.trivet.core.watch.WatchHub;
-import io.trivet.core.watch.WatchFilter;
-import io.trivet.core.watch.WatchEvent;
-import io.trivet.core.watch.Change;
-import io.trivet.core.data.Bytes;
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
-import java.util.LinkedHashSet;
-import io.vertx.core.Promise;
-import io.vertx.core.Future;
-import io.trivet.http.server.RequestMemory;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.Caller;
-import io.trivet.http.server.ApiRequest;
-import io.trivet.http.HttpApi;
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.Change;
+import io.trivet.core.watch.WatchEvent;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchListener;
+import io.trivet.http.HttpApi;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.server.RequestMemory;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Serves the equal blocking queries of one event loop with shared reads (I5 to I7). An earlier read may tell a client
@@ -31,19 +31,21 @@ final class QueryWatch {
     /** Keeps busy keys, an overload and a clock that is ahead from causing a busy loop. */
     private static final long PAUSE_MILLIS = 50;
 
-    /** A client that asks again within this time needs no read. */
+    /** A client that asks again within this time needs no read. A young watch stays only as long as its age. */
     private static final long LINGER_MILLIS = 3_000;
 
     /** A result is kept only while all requests and kept results of the node need less memory than this. */
     private static final long MAX_KEPT_BYTES = 2 << 20;
 
-/** The metrics must not count this as a failure of the node. */
-private static final ProblemException CLIENT_LEFT = new ProblemException(ProblemType.CONTENT_TOO_SLOW, "The client has left.");
+    /** The metrics must not count this as a failure of the node. */
+    private static final ProblemException CLIENT_LEFT =
+            new ProblemException(ProblemType.CONTENT_TOO_SLOW, "The client has left.");
 
     private final HttpApi.Services services;
     private final Scheduler scheduler;
     private final ConsulQuery query;
     private final Runnable onClose;
+private final long createdAt;
     private final Map<Bytes, WatchHub.Subscription> subscriptions = new HashMap<>();
     private final Set<Waiter> waiters = new LinkedHashSet<>();
     private Optional<Long> index = Optional.empty();
@@ -51,7 +53,7 @@ private static final ProblemException CLIENT_LEFT = new ProblemException(Problem
     private RequestMemory.Ticket keptMemory;
     private Scheduler.Cancellable linger = () -> {};
     private Scheduler.Cancellable due = () -> {};
-private long startedReads;
+    private long startedReads;
     private boolean needsRead = true;
     private boolean isBusy;
     private boolean isClosed;
@@ -59,11 +61,12 @@ private long startedReads;
     QueryWatch(HttpApi.Services services, ConsulQuery query, Runnable onClose) {
         this.services = services;
         this.scheduler = services.scheduler();
-        this.query = query;
+        this.createdAt = scheduler.nowMillis();
+this.query = query;
         this.onClose = onClose;
         this.keptMemory = services.memory().newTicket();
         watch(query.key(), change -> query.isPrefix() || change.key().equals(query.key()));
-subscriptions.get(query.key()).whenCovered(query.key()).onSuccess(covered -> requestRead());
+        subscriptions.get(query.key()).whenCovered(query.key()).onSuccess(covered -> requestRead());
     }
 
     private final class Waiter {
@@ -109,7 +112,7 @@ subscriptions.get(query.key()).whenCovered(query.key()).onSuccess(covered -> req
             timeout.cancel();
             waiters.remove(waiter);
             if (waiters.isEmpty()) {
-                linger = scheduler.schedule(LINGER_MILLIS, () -> close(CLIENT_LEFT));
+                linger = scheduler.schedule(Math.min(LINGER_MILLIS, scheduler.nowMillis() - createdAt), () -> close(CLIENT_LEFT));
             }
         });
         request.waiting().disconnected().orElseThrow().onSuccess(gone -> waiter.answer.tryFail(CLIENT_LEFT));
@@ -119,23 +122,32 @@ subscriptions.get(query.key()).whenCovered(query.key()).onSuccess(covered -> req
     }
 
     /** Throws a {@link ProblemException} if this node has too many watchers. */
-private void watch(Bytes prefix, Predicate<Change> matters) {
-WatchListener listener = event -> {
-if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
-close(ConsulApi.NOT_READY);
-} else if (event instanceof WatchEvent.Changed changed ? changed.changes().stream().anyMatch(matters) : event instanceof WatchEvent.Ready || event.mayChange(prefix)) {
-requestRead();
-}
-};
-subscriptions.computeIfAbsent(prefix, first -> services.watches().watchers().watch(new WatchFilter(prefix, false, false), Optional.empty(), listener).orElseThrow(() -> new ProblemException(ProblemType.UNAVAILABLE, "This node has reached MAX_WATCHERS.")));
-}
+    private void watch(Bytes prefix, Predicate<Change> matters) {
+        WatchListener listener = event -> {
+            if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
+                close(ConsulApi.NOT_READY);
+            } else if (event instanceof WatchEvent.Changed changed
+                    ? changed.changes().stream().anyMatch(matters)
+                    : event instanceof WatchEvent.Ready || event.mayChange(prefix)) {
+                requestRead();
+            }
+        };
+        subscriptions.computeIfAbsent(
+                prefix,
+                first -> services.watches()
+                        .watchers()
+                        .watch(new WatchFilter(prefix, false, false), Optional.empty(), listener)
+                        .orElseThrow(() ->
+                                new ProblemException(ProblemType.UNAVAILABLE, "This node has reached MAX_WATCHERS.")));
+    }
 
-/** Without a kept result, such as during a read, any session may be a holder. */
-private boolean mayEndHolder(Change change) {
-return change.metadata().contentType().equals(ConsulSession.ENDED) && kept.map(result -> result.holders().contains(change.key())).orElse(true);
-}
+    /** Without a kept result, such as during a read, any session may be a holder. */
+    private boolean mayEndHolder(Change change) {
+        return change.metadata().contentType().equals(ConsulSession.ENDED)
+                && kept.map(result -> result.holders().contains(change.key())).orElse(true);
+    }
 
-private void requestRead() {
+    private void requestRead() {
         needsRead = true;
         readIfNeeded();
     }
@@ -149,12 +161,15 @@ private void requestRead() {
         startedReads++;
         index = Optional.empty();
         dropResult();
-        
+
         // The read must not fail for all waiters if this one leaves, or loses its permission.
         Caller caller = waiters.iterator().next().caller.detached();
         long millis = services.keys().settings().timeouts().requestMillis();
-        services.keys().calls().readForLongPoll(caller, millis, () -> query.run(services, caller, millis))
-                .map(this::onResult).onFailure(this::onFailure)
+        services.keys()
+                .calls()
+                .readForLongPoll(caller, millis, () -> query.run(services, caller, millis))
+                .map(this::onResult)
+                .onFailure(this::onFailure)
                 .eventually(() -> scheduler.delay(PAUSE_MILLIS))
                 .onComplete(paused -> {
                     isBusy = false;
@@ -163,12 +178,12 @@ private void requestRead() {
     }
 
     private Void onResult(ConsulQuery.Result result) {
-if (isClosed) {
-return null;
-} else if (!result.holders().isEmpty()) {
-watch(ConsulSession.PREFIX, this::mayEndHolder);
-}
-index = Optional.of(result.index());
+        if (isClosed) {
+            return null;
+        } else if (!result.holders().isEmpty()) {
+            watch(ConsulSession.PREFIX, this::mayEndHolder);
+        }
+        index = Optional.of(result.index());
         kept = Optional.of(result);
         List.copyOf(waiters).forEach(Waiter::check);
         keptMemory = services.memory().newTicket();
@@ -177,9 +192,9 @@ index = Optional.of(result.index());
             dropResult();
         }
         due.cancel();
-long millis = Math.min(result.changesAt() - services.keys().wallClock(), Integer.MAX_VALUE);
-due = scheduler.schedule(Math.max(PAUSE_MILLIS, millis), this::requestRead);
-return null;
+        long millis = Math.min(result.changesAt() - services.keys().wallClock(), Integer.MAX_VALUE);
+        due = scheduler.schedule(Math.max(PAUSE_MILLIS, millis), this::requestRead);
+        return null;
     }
 
     /** One change can wake more queries than the queues admit. They try again until their wait ends. */
@@ -202,7 +217,7 @@ return null;
             isClosed = true;
             onClose.run();
             subscriptions.values().forEach(WatchHub.Subscription::cancel);
-due.cancel();
+            due.cancel();
             dropResult();
             List.copyOf(waiters).forEach(waiter -> waiter.answer.tryFail(reason));
         }

@@ -1,20 +1,20 @@
 package io.trivet.consul;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.time.Duration;
-import io.vertx.core.Future;
-import io.trivet.http.server.Route;
-import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.ApiRequest;
 import io.trivet.http.HttpApi;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Route;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
 final class ReadEndpoint implements Route.Endpoint {
     /** {@code IDLE_TIMEOUT} may close a connection that is silent for 30 s. Timers can be a little late (I7). */
-private static final long MAX_WAIT_MILLIS = 29_000;
+    private static final long MAX_WAIT_MILLIS = 29_000;
 
-/** No response has a higher index, and raising it could overflow. */
+    /** No response has a higher index, and raising it could overflow. */
     private static final long MAX_INDEX = 1L << 62;
 
     private final HttpApi.Services services;
@@ -35,7 +35,8 @@ private static final long MAX_WAIT_MILLIS = 29_000;
         long index = ConsulFields.unsigned("index", orZero(request, "index"));
         Duration wait = ConsulFields.duration("wait", orZero(request, "wait"));
         if (index <= 1 || index > MAX_INDEX) {
-            return query.run(services, request.caller(), services.keys().timeoutMillis(request)).map(result -> query.toResponse(result, 0));
+            return query.run(services, request.caller(), services.keys().timeoutMillis(request))
+                    .map(result -> query.toResponse(result, 0));
         }
         request.caller().turn().leave();
         long waitMillis = wait.isZero() ? MAX_WAIT_MILLIS : Math.min(MAX_WAIT_MILLIS, wait.toMillis());

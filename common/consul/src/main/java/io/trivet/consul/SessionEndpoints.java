@@ -1,50 +1,58 @@
 package io.trivet.consul;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.UUID;
-import java.util.Optional;
-import java.util.List;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.Future;
-import io.trivet.http.service.RequestFieldParser;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.ApiRequest;
-import io.trivet.http.HttpApi;
-import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.Bytes;
 import io.trivet.auth.User;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.http.HttpApi;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.RequestFieldParser;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Serves {@code /v1/session}. */
 record SessionEndpoints(HttpApi.Services services) {
-Future<ApiResponse> create(ApiRequest request) {
+    Future<ApiResponse> create(ApiRequest request) {
         ClusterAccess cluster = admit(request);
         String id = UUID.randomUUID().toString();
         JsonObject fields = ConsulSession.parseFields(request.body())
                 .put("ID", id)
                 .put("Node", services.backend().cluster().self().node().name())
                 .put(ConsulSession.OWNER, request.caller().user().name());
-        Action put = new Action.Put(Bytes.utf8(fields.encode()), ApiResponse.JSON, ConsulSession.recordTtlMillis(fields));
+        Action put =
+                new Action.Put(Bytes.utf8(fields.encode()), ApiResponse.JSON, ConsulSession.recordTtlMillis(fields));
         audit(request, id, put);
-        return cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE).map(written -> ConsulDialect.json(200, JsonObject.of("ID", id)));
+        return cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE)
+                .map(written -> ConsulDialect.json(200, JsonObject.of("ID", id)));
     }
 
     Future<ApiResponse> renew(ApiRequest request) {
-        return change(request, new Action.Touch(0), session -> new Action.Touch(ConsulSession.recordTtlMillis(session.fields())))
-                .map(renewed -> renewed.orElseThrow(() -> new ProblemException(ProblemType.NO_SUCH_LEASE, "The session has ended or never existed. Create a new session.")))
+        return change(
+                        request,
+                        new Action.Touch(0),
+                        session -> new Action.Touch(ConsulSession.recordTtlMillis(session.fields())))
+                .map(renewed -> renewed.orElseThrow(() -> new ProblemException(
+                        ProblemType.NO_SUCH_LEASE, "The session has ended or never existed. Create a new session.")))
                 .map(session -> show(Stream.of(session)));
     }
 
     Future<ApiResponse> destroy(ApiRequest request) {
-        Function<ConsulSession, Action> end = session -> new Action.Put(session.stored().value().orElseThrow(), ConsulSession.ENDED, ConsulSession.KEPT_MILLIS);
+        Function<ConsulSession, Action> end = session ->
+                new Action.Put(session.stored().value().orElseThrow(), ConsulSession.ENDED, ConsulSession.KEPT_MILLIS);
         return change(request, new Action.Delete(), end).map(ended -> ConsulDialect.json(200, true));
     }
 
     /** Returns empty if the session has ended before the write. */
-    private Future<Optional<ConsulSession>> change(ApiRequest request, Action audited, Function<ConsulSession, Action> write) {
+    private Future<Optional<ConsulSession>> change(
+            ApiRequest request, Action audited, Function<ConsulSession, Action> write) {
         ClusterAccess cluster = admit(request);
         String id = id(request);
         audit(request, id, audited);
@@ -54,7 +62,8 @@ Future<ApiResponse> create(ApiRequest request) {
             }
             ConsulSession session = found.get();
             session.requireUsableBy(request.caller().user());
-            return cluster.write(session.stored().key(), write.apply(session), session.whileLive()).map(reply -> reply.map(written -> session));
+            return cluster.write(session.stored().key(), write.apply(session), session.whileLive())
+                    .map(reply -> reply.map(written -> session));
         });
     }
 
@@ -64,25 +73,32 @@ Future<ApiResponse> create(ApiRequest request) {
 
     Future<ApiResponse> list(ApiRequest request) {
         User user = request.caller().user();
-        return new SessionLookup(admit(request)).findAllLive().map(all -> show(all.stream().filter(session -> session.isUsableBy(user))));
+        return new SessionLookup(admit(request))
+                .findAllLive()
+                .map(all -> show(all.stream().filter(session -> session.isUsableBy(user))));
     }
 
     /** Sessions are for users who may write at least one key. */
     private ClusterAccess admit(ApiRequest request) {
         List<Bytes> writable = request.caller().user().write().prefixes();
         request.caller().require(writable.isEmpty() ? Bytes.EMPTY : writable.get(0), new Action.Delete());
-return new ClusterAccess(services, request);
+        return new ClusterAccess(services, request);
     }
 
     private static String id(ApiRequest request) {
-        return RequestFieldParser.uuid(request.pathVariable()).orElseThrow(() -> ConsulFields.invalid("The path must end with the ID of a session.")).toString();
+        return RequestFieldParser.uuid(request.pathVariable())
+                .orElseThrow(() -> ConsulFields.invalid("The path must end with the ID of a session."))
+                .toString();
     }
 
     private static void audit(ApiRequest request, String id, Action action) {
-        request.audit().ifPresent(audit -> audit.describeWrite(Bytes.utf8(id), action, Optional.empty()).beginChange());
+        request.audit()
+                .ifPresent(audit -> audit.describeWrite(Bytes.utf8(id), action, Optional.empty())
+                        .beginChange());
     }
 
     private static ApiResponse show(Stream<ConsulSession> sessions) {
-        return ConsulDialect.withIndex(ConsulDialect.json(200, sessions.map(ConsulSession::toJson).toList()), 1);
+        return ConsulDialect.withIndex(
+                ConsulDialect.json(200, sessions.map(ConsulSession::toJson).toList()), 1);
     }
 }

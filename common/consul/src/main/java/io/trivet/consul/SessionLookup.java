@@ -1,19 +1,19 @@
 package io.trivet.consul;
 
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import io.vertx.core.Future;
-import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.FutureSequence;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds out for one request which sessions are live, and how their keys therefore appear. */
 final class SessionLookup {
@@ -34,14 +34,19 @@ final class SessionLookup {
      */
     Future<List<ListedKey>> readWithHolders(Supplier<Future<List<ListedKey>>> read, List<String> named) {
         return read.get().compose(items -> {
-            List<Bytes> records = Stream.concat(named.stream(), items.stream().map(item -> ConsulEntry.of(item).session()))
+            List<Bytes> records = Stream.concat(
+                            named.stream(),
+                            items.stream().map(item -> ConsulEntry.of(item).session()))
                     .filter(id -> !id.isEmpty())
                     .distinct()
                     .map(ConsulSession::keyOf)
                     .filter(key -> !hasEnded(key))
                     .toList();
             sessions.values().removeIf(ConsulSession::isLive);
-            return loadAll(records).compose(loaded -> records.stream().anyMatch(this::hasEnded) ? readWithHolders(read, named) : Future.succeededFuture(items));
+            return loadAll(records)
+                    .compose(loaded -> records.stream().anyMatch(this::hasEnded)
+                            ? readWithHolders(read, named)
+                            : Future.succeededFuture(items));
         });
     }
 
@@ -57,8 +62,12 @@ final class SessionLookup {
         return cluster.page(RECORDS, Bytes.EMPTY, true).compose(page -> {
             TreeMap<Bytes, ListedKey> listed = new TreeMap<>();
             page.items().forEach(item -> listed.put(item.key(), item));
-            return FutureSequence.forEachInBatches(records, READS_AT_A_TIME, key -> page.next().isPresent() && listed.ceilingKey(key) == null
-                    ? load(key) : add(Optional.ofNullable(listed.get(key))));
+            return FutureSequence.forEachInBatches(
+                    records,
+                    READS_AT_A_TIME,
+                    key -> page.next().isPresent() && listed.ceilingKey(key) == null
+                            ? load(key)
+                            : add(Optional.ofNullable(listed.get(key))));
         });
     }
 
@@ -88,8 +97,10 @@ final class SessionLookup {
             return Future.succeededFuture();
         }
         Action.Saved sameExpiry = new Action.Saved(stored.version(), stored.expiresAt());
-        Action end = new Action.Put(stored.value().orElseThrow(), ConsulSession.ENDED, Action.NO_TTL, Optional.of(sameExpiry));
-        return cluster.write(stored.key(), end, Precondition.ifNextVersion(stored.version() + 1)).compose(decided -> load(stored.key()));
+        Action end = new Action.Put(
+                stored.value().orElseThrow(), ConsulSession.ENDED, Action.NO_TTL, Optional.of(sameExpiry));
+        return cluster.write(stored.key(), end, Precondition.ifNextVersion(stored.version() + 1))
+                .compose(decided -> load(stored.key()));
     }
 
     Optional<ConsulSession> live(String id) {
@@ -107,7 +118,8 @@ final class SessionLookup {
     }
 
     long lockDelayLeft(ListedKey stored) {
-        ConsulSession holder = sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
+        ConsulSession holder =
+                sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
         return holder == null ? 0 : holder.lockDelayLeft(cluster.wallClock());
     }
 }

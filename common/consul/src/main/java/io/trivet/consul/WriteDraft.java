@@ -1,39 +1,40 @@
 package io.trivet.consul;
 
-import java.util.stream.IntStream;
-import java.util.function.Function;
-import java.util.UUID;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.ArrayList;
-import io.vertx.core.Future;
-import io.trivet.core.transaction.TransactionRequest.Item;
-import io.trivet.core.data.WriteReply;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Bytes;
 import io.trivet.auth.User;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Applies operations in memory to the keys that were read, and derives the writes and their conditions (K3). */
 final class WriteDraft {
     /** Patroni looks for the first two words. */
-    static final String INVALID_SESSION = "invalid session: it has ended or never existed. Nothing was changed. Create a new session.";
+    static final String INVALID_SESSION =
+            "invalid session: it has ended or never existed. Nothing was changed. Create a new session.";
 
     private static final String OTHER_INDEX = "The key does not have this index.";
     private static final String NOT_HELD = "The session does not hold the key.";
 
     /** Marks a result that keeps the index 0, even if a later operation writes its key. */
-private static final long ABSENT = -1;
+    private static final long ABSENT = -1;
 
-/** Always holds. But a shared prefix without a home refuses it, and no write could be atomic there. */
+    /** Always holds. But a shared prefix without a home refuses it, and no write could be atomic there. */
     private static final Precondition.Match NEEDS_HOME = new Precondition.Match.Tags(List.of(RowStamp.NONE));
 
     private final List<ConsulOperation> operations;
@@ -75,7 +76,8 @@ private static final long ABSENT = -1;
 
     /** @param step returns the reason if the operation fails */
     private void forEachOperation(Function<ConsulOperation, Optional<String>> step) {
-        IntStream.range(0, operations.size()).forEach(i -> step.apply(operations.get(i)).ifPresent(reason -> errors.put(i, reason)));
+        IntStream.range(0, operations.size())
+                .forEach(i -> step.apply(operations.get(i)).ifPresent(reason -> errors.put(i, reason)));
     }
 
     private Optional<String> checkLockDelay(ConsulOperation operation) {
@@ -89,7 +91,8 @@ private static final long ABSENT = -1;
     }
 
     private Optional<String> apply(ConsulOperation operation) {
-        boolean exists = entries.containsKey(operation.key());
+        sessions.live(operation.session()).ifPresent(session -> session.requireUsableBy(user));
+boolean exists = entries.containsKey(operation.key());
         ConsulEntry entry = entries.getOrDefault(operation.key(), ConsulEntry.empty(operation.key()));
         boolean hasIndex = operation.index() != ConsulEntry.PENDING && operation.index() == entry.modifyIndex();
         boolean hasSession = exists && entry.session().equals(operation.session());
@@ -98,14 +101,15 @@ private static final long ABSENT = -1;
             case SET -> set(next);
             case CAS -> hasIndex || !exists && operation.index() == 0 ? set(next) : Optional.of(OTHER_INDEX);
             case LOCK -> lock(next, operation.session());
-            case UNLOCK -> hasSession && entry.isHeld() ? unlock(next) : Optional.of(NOT_HELD);
+            case UNLOCK -> hasSession && entry.isHeld() ? put(next.withHolder("", false, next.lockIndex())) : Optional.of(NOT_HELD);
             case DELETE -> delete(entry.key());
             case DELETE_CAS -> hasIndex || !exists ? delete(entry.key()) : Optional.of(OTHER_INDEX);
             case GET -> exists ? report(entry) : Optional.of("The key does not exist.");
             case GET_OR_EMPTY -> report(exists ? entry : entry.withIndex(ABSENT));
             case CHECK_INDEX -> hasIndex ? reportWithoutValue(entry) : Optional.of(OTHER_INDEX);
             // Vault gives up its leadership after these words.
-            case CHECK_SESSION -> hasSession ? reportWithoutValue(entry) : Optional.of("failed session check. " + NOT_HELD);
+            case CHECK_SESSION ->
+                hasSession ? reportWithoutValue(entry) : Optional.of("failed session check. " + NOT_HELD);
             case CHECK_NOT_EXISTS -> exists ? Optional.of("The key exists.") : Optional.empty();
         };
     }
@@ -119,16 +123,11 @@ private static final long ABSENT = -1;
         if (session.isEmpty()) {
             return Optional.of(INVALID_SESSION);
         }
-        session.get().requireUsableBy(user);
+        
         if (next.isHeld() && !next.session().equals(id)) {
             return Optional.of("Another session holds the key.");
         }
         return put(next.withHolder(id, session.get().deletesKeys(), next.lockIndex() + (next.isHeld() ? 0 : 1)));
-    }
-
-    private Optional<String> unlock(ConsulEntry next) {
-        sessions.live(next.session()).orElseThrow().requireUsableBy(user);
-        return put(next.withHolder("", false, next.lockIndex()));
     }
 
     /** Skips a write that changes nothing (K4), unless the index would then tell the user a hidden value. */
@@ -162,8 +161,9 @@ private static final long ABSENT = -1;
     /** Returns empty if a key or a session has changed since the read. Nothing was written then. */
     Future<Optional<Result>> commit(ClusterAccess cluster) {
         // Several operations may get the same large value.
-cluster.requireOneResponse(results.stream().mapToLong(entry -> entry.value().length()).sum());
-changed.removeIf(key -> !stored.containsKey(key) && !entries.containsKey(key));
+        cluster.requireOneResponse(
+                results.stream().mapToLong(entry -> entry.value().length()).sum());
+        changed.removeIf(key -> !stored.containsKey(key) && !entries.containsKey(key));
         if (changed.isEmpty() || !errors.isEmpty()) {
             return Future.succeededFuture(Optional.of(toResult(Map.of())));
         }
@@ -186,7 +186,10 @@ changed.removeIf(key -> !stored.containsKey(key) && !entries.containsKey(key));
 
     private Precondition unchanged(Bytes key) {
         return stored.containsKey(key)
-                ? new Precondition(new Precondition.Match.Tags(List.of(stored.get(key).etag())), NEEDS_HOME, Precondition.ANY_VERSION)
+                ? new Precondition(
+                        new Precondition.Match.Tags(List.of(stored.get(key).etag())),
+                        NEEDS_HOME,
+                        Precondition.ANY_VERSION)
                 : Precondition.ifAbsent();
     }
 

@@ -1,16 +1,17 @@
 package io.trivet.http;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
-import io.vertx.core.Promise;
-import io.trivet.fixture.Waits;
-import io.trivet.core.watch.WatchFilter;
-import io.trivet.core.data.Bytes;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trivet.auth.SampleUsers;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.fixture.Waits;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 final class ConsulBlockingQueryTest extends ConsulFixture {
     /** Returns when the query waits, and its subscriptions are ready. Only an event can then wake it. */
@@ -18,7 +19,8 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         RawHttpClient client = send("GET", target + "&index=" + index(get(target)), "");
         Waits.awaitThat(() -> server.hub().watchers() == watchers);
         Promise<Void> ready = Promise.promise();
-        server.run(() -> server.hub().watch(new WatchFilter(Bytes.utf8("none"), false), Optional.empty(), event -> ready.tryComplete())
+        server.run(() -> server.hub()
+                .watch(new WatchFilter(Bytes.utf8("none"), false), Optional.empty(), event -> ready.tryComplete())
                 .ifPresent(later -> ready.future().onSuccess(done -> later.cancel())));
         Waits.await(ready.future());
         get(target + "&index=2&wait=1ms");
@@ -60,15 +62,23 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
     void aDueHolderAndAnExpiryWakeAQuery() {
         hold("held", "delete", 0);
         server.put("/v1/kv/expiring?ttl=200s", "v", OPERATOR);
-        List<String> targets = Stream.of("kv/held", "kv/expiring").map(key -> key + "?index=" + index(get(key))).toList();
+        List<String> targets = Stream.of("kv/held", "kv/expiring")
+                .map(key -> key + "?index=" + index(get(key)))
+                .toList();
         server.workers.clockAhead.set(199_300);
-        targets.stream().map(target -> send("GET", target, "")).toList().forEach(waiting -> answer(waiting).is(404));
+        targets.stream()
+                .map(target -> send("GET", target, ""))
+                .toList()
+                .forEach(waiting -> answer(waiting).is(404));
     }
 
     @Test
     void equalQueriesShareTheirReads() {
         String target = "kv/p/?recurse&wait=300ms&index=" + index(get("kv/p/?recurse"));
-        Stream.generate(() -> send("GET", target, "")).limit(100).toList().forEach(waiting -> answer(waiting).is(404));
+        Stream.generate(() -> send("GET", target, ""))
+                .limit(100)
+                .toList()
+                .forEach(waiting -> answer(waiting).is(404));
         assertTrue(server.backend.pages.get() < 20, server.backend.pages::toString);
     }
 

@@ -1,34 +1,34 @@
 package io.trivet.http;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.util.function.Predicate;
-import java.util.Optional;
-import java.time.Duration;
-import java.nio.file.Path;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.Promise;
-import io.vertx.core.Future;
-import io.trivet.settings.HostPort;
-import io.trivet.http.server.HttpAuditor;
-import io.trivet.http.secure.Https;
-import io.trivet.http.backend.WatchSettings;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.fixture.Waits;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Operation;
-import io.trivet.core.data.Bytes;
-import io.trivet.consul.ConsulApi;
-import io.trivet.auth.UserDirectory;
-import io.trivet.auth.SampleUsers;
-import io.trivet.auth.Authenticator;
-import io.trivet.audit.AuditSettings;
 import io.trivet.audit.AuditLog;
+import io.trivet.audit.AuditSettings;
+import io.trivet.auth.Authenticator;
+import io.trivet.auth.SampleUsers;
+import io.trivet.auth.UserDirectory;
+import io.trivet.consul.ConsulApi;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.fixture.Waits;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.WatchSettings;
+import io.trivet.http.secure.Https;
+import io.trivet.http.server.HttpAuditor;
+import io.trivet.settings.HostPort;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Adds Consul's port to an {@link HttpTestServer} with users and an audit log. It is in this package to use that class. */
 abstract class ConsulFixture {
@@ -44,17 +44,26 @@ abstract class ConsulFixture {
 
     @BeforeEach
     void start() {
-        auditor = new HttpAuditor(new AuditLog(new AuditSettings(directory.resolve("audit"), 1 << 20, 2), "w1", () -> 0));
+        auditor =
+                new HttpAuditor(new AuditLog(new AuditSettings(directory.resolve("audit"), 1 << 20, 2), "w1", () -> 0));
         auditor.log().start();
-        Authenticator authenticator = new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.empty(), () -> 0);
-        server = new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, authenticator, Optional.empty(), Optional.of(auditor));
-        server.cluster.map = Optional.of(FINALIZED);
+        Authenticator authenticator =
+                new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.empty(), () -> 0);
+        server = new HttpTestServer(
+                HttpApiSettings.DEFAULTS,
+                WatchSettings.DEFAULTS,
+                authenticator,
+                Optional.empty(),
+                Optional.of(auditor));
+
         port = listen(Optional.empty());
     }
 
     int listen(Optional<Https> https) {
         Promise<HttpServer> listening = Promise.promise();
-        server.run(() -> ConsulApi.createServer(server.api(), https, new HostPort("w1", 8500)).listen(0, "127.0.0.1").onComplete(listening));
+        server.run(() -> ConsulApi.createServer(server.api(), https, new HostPort("w1", 8500))
+                .listen(0, "127.0.0.1")
+                .onComplete(listening));
         return Waits.await(listening.future()).actualPort();
     }
 
@@ -67,7 +76,9 @@ abstract class ConsulFixture {
     /** Sends the request as the operator, unless its headers or its query name another token. */
     RawHttpClient send(String method, String target, String body, String... headers) {
         String[] sent = headers.length == 0 ? new String[] {OPERATOR} : headers;
-        return new RawHttpClient(port).send(HttpTestServer.request(method, "/v1/" + target, Bytes.utf8(body).array(), sent));
+        return new RawHttpClient(port)
+                .send(HttpTestServer.request(
+                        method, "/v1/" + target, Bytes.utf8(body).array(), sent));
     }
 
     static RawHttpResponse answer(RawHttpClient client) {
@@ -98,7 +109,8 @@ abstract class ConsulFixture {
 
     /** Creates a session that is due after 200 s. */
     String session(String behavior, int delaySeconds, String... headers) {
-        String body = JsonObject.of("ttl", "100.0s", "Behavior", behavior, "LockDelay", delaySeconds).encode();
+        String body = JsonObject.of("ttl", "100.0s", "Behavior", behavior, "LockDelay", delaySeconds)
+                .encode();
         return put("session/create", body, headers).is(200).json().getString("ID");
     }
 
@@ -113,7 +125,10 @@ abstract class ConsulFixture {
     }
 
     static String transaction(JsonObject... operations) {
-        return new JsonArray(Stream.of(operations).map(each -> JsonObject.of("KV", each, "Node", null)).toList()).encode();
+        return new JsonArray(Stream.of(operations)
+                        .map(each -> JsonObject.of("KV", each, "Node", null))
+                        .toList())
+                .encode();
     }
 
     static JsonObject operation(String verb, String key) {

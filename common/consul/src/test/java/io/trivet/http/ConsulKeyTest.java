@@ -1,14 +1,16 @@
 package io.trivet.http;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.List;
-import java.util.Collections;
-import io.vertx.core.json.JsonObject;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trivet.core.data.Bytes;
+import io.trivet.fixture.FixedValues;
+import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class ConsulKeyTest extends ConsulFixture {
     @Test
@@ -37,7 +39,8 @@ final class ConsulKeyTest extends ConsulFixture {
 
     @Test
     void aWriteThatLosesARaceKeepsTheNewHolder() {
-        interrupt(() -> send("PUT", "kv/k", "v"), operation -> !operation.isRead(), () -> hold("k", "release", 0)).hasBody("true");
+        interrupt(() -> send("PUT", "kv/k", "v"), operation -> !operation.isRead(), () -> hold("k", "release", 0))
+                .hasBody("true");
         assertTrue(entry("k").containsKey("Session"));
         get("kv/k?raw").hasBody("v");
     }
@@ -45,14 +48,18 @@ final class ConsulKeyTest extends ConsulFixture {
     @Test
     void writersOfOneKeyDoNotRepeatTheirAttempts() {
         server.workers.gate = operation -> server.vertx.timer(1);
-        List<RawHttpClient> writers = IntStream.range(0, 100).mapToObj(i -> send("PUT", "kv/k", "v" + i)).toList();
+        List<RawHttpClient> writers = IntStream.range(0, 100)
+                .mapToObj(i -> send("PUT", "kv/k", "v" + i))
+                .toList();
         writers.forEach(writer -> answer(writer).hasBody("true"));
         assertTrue(server.workers.sends.get() < 400, server.workers.sends::toString);
     }
 
     @Test
     void anUnknownOutcomeIsNeitherFalseNorRepeated() {
-        RawHttpResponse unknown = interrupt(() -> send("PUT", "kv/k?cas=0", "v"), operation -> !operation.isRead(),
+        RawHttpResponse unknown = interrupt(
+                () -> send("PUT", "kv/k?cas=0", "v"),
+                operation -> !operation.isRead(),
                 () -> server.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY);
         assertTrue(unknown.is(500).text().startsWith("Outcome unknown"));
         assertEquals(1, server.workers.states.get(Bytes.utf8("k")).version());
@@ -76,7 +83,7 @@ final class ConsulKeyTest extends ConsulFixture {
         get("kv/k?dc=other").is(400);
         get("kv/k?ns=other").is(400);
         put("txn", transaction(operation("delete-tree", "k"))).is(400);
-        server.cluster.map = Optional.of(UNFINALIZED);
+        server.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
         assertTrue(get("kv/k").is(500).text().contains("trivet upgrade finalize"));
     }
 }

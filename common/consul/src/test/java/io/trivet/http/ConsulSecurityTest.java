@@ -1,34 +1,35 @@
 package io.trivet.http;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.Promise;
-import io.trivet.settings.HttpsSettings;
-import io.trivet.http.server.StrictDecoding;
-import io.trivet.http.secure.Https;
-import io.trivet.fixture.Waits;
-import io.trivet.core.watch.WatchListener;
-import io.trivet.core.watch.WatchFilter;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.RecentOperations;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.KeyClock;
-import io.trivet.core.data.Bytes;
-import io.trivet.certs.CertificateAuthority;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trivet.auth.SampleUsers;
+import io.trivet.certs.CertificateAuthority;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchListener;
+import io.trivet.fixture.Waits;
+import io.trivet.http.secure.Https;
+import io.trivet.http.server.StrictDecoding;
+import io.trivet.settings.HttpsSettings;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
 
 final class ConsulSecurityTest extends ConsulFixture {
     private static final String CLIENT = "X-Consul-Token: client";
@@ -44,7 +45,8 @@ final class ConsulSecurityTest extends ConsulFixture {
         get("kv/own-k?index=2", WRITER).is(403);
         put("kv/x", "v", CLIENT).is(403);
         delete("kv/x?recurse&token=client").is(403);
-        put("txn", transaction(operation("delete", "own-k"), operation("check-not-exists", "y")), CLIENT).is(403);
+        put("txn", transaction(operation("delete", "own-k"), operation("check-not-exists", "y")), CLIENT)
+                .is(403);
         put("kv/own-k", "w", CLIENT, "Origin: http://other.example").is(403);
         get("kv/own-k", CLIENT, "Host: other.example").is(403);
         long before = index(get("kv/own-k?raw").hasBody("v"));
@@ -68,16 +70,22 @@ final class ConsulSecurityTest extends ConsulFixture {
     @Test
     void notEvenAnOperatorReachesTheRecords() {
         List<Bytes> watched = new ArrayList<>();
-        WatchListener listener = event -> server.workers.states.keySet().stream().filter(event::mayChange).forEach(watched::add);
+        WatchListener listener = event ->
+                server.workers.states.keySet().stream().filter(event::mayChange).forEach(watched::add);
         Promise<Void> covered = Promise.promise();
-        server.run(() -> server.hub().watch(new WatchFilter(Bytes.EMPTY, true), Optional.empty(), listener).orElseThrow().whenCovered(Bytes.EMPTY).onComplete(covered));
+        server.run(() -> server.hub()
+                .watch(new WatchFilter(Bytes.EMPTY, true), Optional.empty(), listener)
+                .orElseThrow()
+                .whenCovered(Bytes.EMPTY)
+                .onComplete(covered));
         Waits.await(covered.future());
         String id = hold("k", "release", 0);
         server.run(() -> {});
         assertEquals(List.of(Bytes.utf8("k")), watched);
 
         String record = "%FF/consul/sessions/" + id;
-        assertTrue(server.workers.states.containsKey(Bytes.of(StrictDecoding.percentDecode(record).orElseThrow())));
+        assertTrue(server.workers.states.containsKey(
+                Bytes.of(StrictDecoding.percentDecode(record).orElseThrow())));
         for (String path : List.of("/v1/kv/", "/kv/", "/api/kv/")) {
             server.put(path + record, "{\"value\": \"v\"}", OPERATOR).problem(400, "malformed-key");
         }
@@ -91,11 +99,13 @@ final class ConsulSecurityTest extends ConsulFixture {
     @Test
     void aForgedHolderGivesNoRightBeyondItsKey() {
         String id = hold("lock", "release", 0);
-        server.put("/v1/kv/own-k", "v", SampleUsers.as(SampleUsers.CLIENT), "Content-Type: " + FORGED + id).is(201);
+        server.put("/v1/kv/own-k", "v", SampleUsers.as(SampleUsers.CLIENT), "Content-Type: " + FORGED + id)
+                .is(201);
         put("session/destroy/" + id, "", CLIENT).is(403);
         delete("kv/own-k?token=client").hasBody("true");
         assertEquals(id, entry("lock").getString("Session"));
-        server.put("/v1/kv/odd", "v", OPERATOR, "Content-Type: " + FORGED + "x;consul-flags=-1").is(201);
+        server.put("/v1/kv/odd", "v", OPERATOR, "Content-Type: " + FORGED + "x;consul-flags=-1")
+                .is(201);
         assertNull(entry("odd").getString("Session"));
     }
 
@@ -103,11 +113,15 @@ final class ConsulSecurityTest extends ConsulFixture {
     void thousandsOfForgedHoldersCostAReaderFewOperations() {
         hold("own-real", "delete", 0);
         for (int i = 1; i < 10_000; i++) {
-            KeyState.Content value = new KeyState.Content.Value(Bytes.EMPTY, FORGED + new UUID(i, i) + ";consul-behavior=delete");
-            server.workers.states.put(Bytes.utf8("own-" + i), new KeyState(value, RowStamp.NONE, 1, KeyState.NEVER, 0, KeyClock.of(1), RecentOperations.NONE));
+            KeyState.Content value =
+                    new KeyState.Content.Value(Bytes.EMPTY, FORGED + new UUID(i, i) + ";consul-behavior=delete");
+            server.workers.states.put(
+                    Bytes.utf8("own-" + i),
+                    new KeyState(value, RowStamp.NONE, 1, KeyState.NEVER, 0, KeyClock.of(1), RecentOperations.NONE));
         }
         server.workers.sends.set(0);
-        assertEquals(1, new JsonArray(get("kv/own-?recurse&token=reader").is(200).text()).size());
+        assertEquals(
+                1, new JsonArray(get("kv/own-?recurse&token=reader").is(200).text()).size());
         assertEquals(64, server.workers.sends.get());
     }
 
@@ -123,19 +137,33 @@ final class ConsulSecurityTest extends ConsulFixture {
 
         String log = Files.readString(directory.resolve("audit")).replace(id, "ID");
         assertFalse(log.contains("SECRET"), log);
-        assertEquals(List.of("put ID 200", "put k 200", "put k 412", "put a 200", "delete b 200", "- k 401", "delete ID 200"),
-                log.lines().map(JsonObject::new).filter(line -> line.containsKey("status"))
-                        .map(line -> line.getString("action", "-") + " " + line.getString("key") + " " + line.getString("status")).toList());
+        assertEquals(
+                List.of(
+                        "put ID 200",
+                        "put k 200",
+                        "put k 412",
+                        "put a 200",
+                        "delete b 200",
+                        "- k 401",
+                        "delete ID 200"),
+                log.lines()
+                        .map(JsonObject::new)
+                        .filter(line -> line.containsKey("status"))
+                        .map(line -> line.getString("action", "-") + " " + line.getString("key") + " "
+                                + line.getString("status"))
+                        .toList());
         assertTrue(server.backend.answered.contains("GET consul:/v1/kv/{key} 403"));
     }
 
     @Test
     void withCertificatesThePortServesOnlyTls() {
         Path files = CertificateAuthority.create().node("w1").writeTo(directory.resolve("tls"));
-        Https https = new Https(new HttpsSettings(files, HttpsSettings.ClientCertificates.OFF), 1 << 20, Duration.ofMinutes(1), 1);
+        Https https = new Https(
+                new HttpsSettings(files, HttpsSettings.ClientCertificates.OFF), 1 << 20, Duration.ofMinutes(1), 1);
         port = listen(Optional.of(https));
         try (RawHttpClient plain = send("PUT", "kv/k", "v");
-                RawHttpClient secure = new RawHttpClient(port, https.certificates().current().sslContext().getSocketFactory())) {
+                RawHttpClient secure = new RawHttpClient(
+                        port, https.certificates().current().sslContext().getSocketFactory())) {
             assertNotEquals(Optional.of(200), plain.readStatus());
             HttpsFixture.get(secure, "/v1/kv/?keys", OPERATOR).hasBody("[]");
         }

@@ -1,19 +1,20 @@
 package io.trivet.http;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import java.util.Map;
-import io.vertx.core.Promise;
-import io.trivet.fixture.Waits;
-import io.trivet.core.sharing.SitePlan;
-import io.trivet.core.sharing.SiteOffer;
-import io.trivet.core.sharing.ProposedPlan;
-import io.trivet.core.link.SiteRecords;
-import io.trivet.core.data.Precondition;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.link.SiteRecords;
+import io.trivet.core.sharing.ProposedPlan;
+import io.trivet.core.sharing.SiteOffer;
+import io.trivet.core.sharing.SitePlan;
+import io.trivet.fixture.Waits;
+import io.vertx.core.Promise;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 final class ConsulSessionTest extends ConsulFixture {
     @Test
@@ -34,9 +35,10 @@ final class ConsulSessionTest extends ConsulFixture {
     void aLateRenewalCannotBringBackASession() {
         String id = hold("k", "delete", 60);
         interrupt(() -> send("PUT", "session/renew/" + id, ""), operation -> !operation.isRead(), () -> {
-            server.workers.clockAhead.set(201_000);
-            get("kv/k").is(404);
-        }).is(404);
+                    server.workers.clockAhead.set(201_000);
+                    get("kv/k").is(404);
+                })
+                .is(404);
         get("kv/k").is(404);
     }
 
@@ -46,9 +48,10 @@ final class ConsulSessionTest extends ConsulFixture {
         String id = hold("k", "delete", 0);
         server.workers.clockAhead.set(201_000);
         interrupt(() -> send("GET", "kv/k", ""), operation -> !operation.isRead(), () -> {
-            server.workers.clockAhead.set(150_000);
-            put("session/renew/" + id, "").is(200);
-        }).is(200);
+                    server.workers.clockAhead.set(150_000);
+                    put("session/renew/" + id, "").is(200);
+                })
+                .is(200);
     }
 
     /** S3 */
@@ -86,7 +89,8 @@ final class ConsulSessionTest extends ConsulFixture {
     void aGuardedWriteFailsIfTheSessionEndsBeforeTheCommit() {
         String id = hold("lock", "release", 0);
         String guarded = transaction(operation("check-session", "lock").put("Session", id), operation("set", "data"));
-        interrupt(() -> send("PUT", "txn", guarded), step -> step.action().valueBytes() > 0, () -> destroy(id)).is(409);
+        interrupt(() -> send("PUT", "txn", guarded), step -> step.action().valueBytes() > 0, () -> destroy(id))
+                .is(409);
         get("kv/data").is(404);
     }
 
@@ -94,7 +98,10 @@ final class ConsulSessionTest extends ConsulFixture {
     @Test
     void anAcquisitionFailsIfTheSessionEndsBeforeTheCommit() {
         String id = session("release", 0);
-        RawHttpResponse refusal = interrupt(() -> send("PUT", "kv/k?acquire=" + id, "v"), step -> step.action().valueBytes() > 0, () -> destroy(id));
+        RawHttpResponse refusal = interrupt(
+                () -> send("PUT", "kv/k?acquire=" + id, "v"),
+                step -> step.action().valueBytes() > 0,
+                () -> destroy(id));
         assertTrue(refusal.is(500).text().startsWith("invalid session"));
     }
 
@@ -115,7 +122,8 @@ final class ConsulSessionTest extends ConsulFixture {
         put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"web\"]}").is(400);
         put("session/create", "{\"TTL\": \"10s\", \"Node\": \"n\"}").is(400);
         get("session/list").hasBody("[]");
-        String id = put("session/create", "{\"checks\": [], \"Name\": null}").json().getString("ID");
+        String id =
+                put("session/create", "{\"checks\": [], \"Name\": null}").json().getString("ID");
         put("session/renew/" + id, "").is(200);
         server.workers.clockAhead.set(1_000_000);
         assertTrue(get("session/list").text().contains(id));
@@ -126,7 +134,8 @@ final class ConsulSessionTest extends ConsulFixture {
         SitePlan plan = SitePlan.NONE.next(Map.of("eu", "cluster"), Map.of("shared/", Optional.of("eu")));
         SiteRecords records = new SiteRecords(server.api().services().backend().operations()::submit);
         Promise<Void> stored = Promise.promise();
-        server.run(() -> records.storeOffer(new SiteOffer(plan, ProposedPlan.NONE), Precondition.NONE).onComplete(stored));
+        server.run(() -> records.storeOffer(new SiteOffer(plan, ProposedPlan.NONE), Precondition.NONE)
+                .onComplete(stored));
         Waits.await(stored.future());
         put("kv/shared/k?acquire=" + hold("local", "release", 0), "").is(400);
     }

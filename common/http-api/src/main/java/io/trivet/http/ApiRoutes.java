@@ -91,10 +91,7 @@ final class ApiRoutes {
     private final Authenticator authenticator;
     private final ApiRouter router;
 
-    ApiRoutes(
-            ApiRouter router,
-            Vertx vertx,
-            HttpApi.Services services, HttpResources shared) {
+    ApiRoutes(ApiRouter router, Vertx vertx, HttpApi.Services services, HttpResources shared) {
         this.router = router;
         this.vertx = vertx;
         this.scheduler = services.scheduler();

@@ -1,25 +1,24 @@
 package io.trivet.http;
 
-import java.util.List;
-import io.trivet.http.service.KeyValueService;
-import io.trivet.http.service.JsonParserThread;
-import io.trivet.http.server.Route;
-import io.trivet.http.server.RequestMemory;
-import io.trivet.http.server.Dialect;
-import io.trivet.http.connection.ClientConnection;
 import io.trivet.core.Scheduler;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
+import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.connection.ClientConnections;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.ApiRouter;
+import io.trivet.http.server.Dialect;
 import io.trivet.http.server.FastPath;
 import io.trivet.http.server.HttpDispatcher;
+import io.trivet.http.server.RequestMemory;
+import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.JsonParserThread;
+import io.trivet.http.service.KeyValueService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -27,6 +26,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -48,7 +48,13 @@ public final class HttpApi {
     private final Services services;
 
     /** The parts of this event loop on which the API of another port builds. */
-    public record Services(KeyValueService keys, Backend backend, WatchService watches, RequestMemory memory, JsonParserThread parser, Scheduler scheduler) {}
+    public record Services(
+            KeyValueService keys,
+            Backend backend,
+            WatchService watches,
+            RequestMemory memory,
+            JsonParserThread parser,
+            Scheduler scheduler) {}
 
     public HttpApi(Vertx vertx, Scheduler scheduler, Backend backend, WatchService watchService, HttpResources shared) {
         this.vertx = vertx;
@@ -61,9 +67,10 @@ public final class HttpApi {
         ClusterCalls calls = new ClusterCalls(checked, queues, shared.requestMemory, scheduler);
         this.dispatcher = shared.newDispatcher(vertx, queues.requests(), backend);
         this.routes = new ApiRouter(dispatcher, Dialect.NATIVE);
-KeyValueService keys = new KeyValueService(checked, calls, settings);
-this.services = new Services(keys, checked, watchService, shared.requestMemory, new JsonParserThread(vertx), scheduler);
-new ApiRoutes(routes, vertx, services, shared).addAll(shared.openApi);
+        KeyValueService keys = new KeyValueService(checked, calls, settings);
+        this.services =
+                new Services(keys, checked, watchService, shared.requestMemory, new JsonParserThread(vertx), scheduler);
+        new ApiRoutes(routes, vertx, services, shared).addAll(shared.openApi);
     }
 
     private static Backend requiringMap(Backend backend) {
@@ -82,23 +89,25 @@ new ApiRoutes(routes, vertx, services, shared).addAll(shared.openApi);
     }
 
     public Services services() {
-return services;
-}
+        return services;
+    }
 
-/** Creates a server that is not listening yet. */
-public HttpServer createServer(Optional<Https> https) {
-return createServer(routes).connectionHandler(connection -> accept(connection, https));
-}
+    /** Creates a server that is not listening yet. */
+    public HttpServer createServer(Optional<Https> https) {
+        return createServer(routes).connectionHandler(connection -> accept(connection, https));
+    }
 
-/** Creates the server of another port. It shares all limits, but has no {@link FastPath}. */
-public HttpServer createServer(Optional<Https> https, Dialect dialect, List<Route> served) {
-ApiRouter router = new ApiRouter(dispatcher, dialect);
-served.forEach(router::add);
-return createServer(router).connectionHandler(connection -> connections.accept(connection, https).ifPresent(this::keepWhileReady));
-}
+    /** Creates the server of another port. It shares all limits, but has no {@link FastPath}. */
+    public HttpServer createServer(Optional<Https> https, Dialect dialect, List<Route> served) {
+        ApiRouter router = new ApiRouter(dispatcher, dialect);
+        served.forEach(router::add);
+        return createServer(router)
+                .connectionHandler(
+                        connection -> connections.accept(connection, https).ifPresent(this::keepWhileReady));
+    }
 
-private HttpServer createServer(ApiRouter router) {
-// With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
+    private HttpServer createServer(ApiRouter router) {
+        // With WebSockets enabled, Vert.x answers an unknown HTTP version itself, with 501. It reads this property
         // once, when the JVM's first server is created.
         if (System.getProperty(DISABLE_WEBSOCKETS) == null) {
             System.setProperty(DISABLE_WEBSOCKETS, "true");
@@ -112,15 +121,15 @@ private HttpServer createServer(ApiRouter router) {
         connections.accept(connection, https).ifPresent(accepted -> {
             accepted.serveDirectly(new FastPath(dispatcher, routes, connection)::tryServe);
             keepWhileReady(accepted);
-});
-}
+        });
+    }
 
-/** A load balancer redirects only new connections. */
-private void keepWhileReady(ClientConnection connection) {
-connection.keepOnlyWhile(() -> !admin.isLeaving() && readiness.keepsClients());
-}
+    /** A load balancer redirects only new connections. */
+    private void keepWhileReady(ClientConnection connection) {
+        connection.keepOnlyWhile(() -> !admin.isLeaving() && readiness.keepsClients());
+    }
 
-/** Stops other origins from embedding responses. The header is set here to cover the console's routes too. */
+    /** Stops other origins from embedding responses. The header is set here to cover the console's routes too. */
     private static HttpServerRequest withResourcePolicy(HttpServerRequest request) {
         request.response().putHeader(RESOURCE_POLICY, SAME_ORIGIN);
         return request;

@@ -1,6 +1,5 @@
 package io.trivet.http;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -34,7 +34,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
     final AtomicInteger pages = new AtomicInteger();
-volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
+    volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
     volatile String readinessCheck = "map";
     volatile boolean listable = true;
@@ -49,7 +49,7 @@ volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     @Override
     public Future<Page> page(Query query) {
         pages.incrementAndGet();
-failure.ifPresent(thrown -> {
+        failure.ifPresent(thrown -> {
             throw thrown;
         });
         if (snapshotsHang && query.snapshot()) {

@@ -1,6 +1,5 @@
 package io.trivet.http;
 
-import java.util.function.Function;
 import io.trivet.core.consensus.apply.IntentApplier;
 import io.trivet.core.consensus.apply.WriteBatchApplier;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -29,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Fakes all workers with one in-memory map. Tests control how they respond. */
 final class InMemoryWorkers implements WorkerClient {
@@ -57,9 +57,9 @@ final class InMemoryWorkers implements WorkerClient {
     volatile Optional<Bytes> silentAbout = Optional.empty();
     volatile BiConsumer<Bytes, Row> onChange = (key, row) -> {};
     /** Delays each operation until its future completes. */
-volatile Function<Operation, Future<?>> gate = operation -> Future.succeededFuture();
+    volatile Function<Operation, Future<?>> gate = operation -> Future.succeededFuture();
 
-private final ClusterMap map;
+    private final ClusterMap map;
     private final AtomicLong steps = new AtomicLong();
 
     InMemoryWorkers(ClusterMap map) {
@@ -83,10 +83,10 @@ private final ClusterMap map;
     @Override
     public Future<OperationResponse> send(int worker, OperationRequest send) {
         return gate.apply(send.operation()).compose(open -> sendNow(send));
-}
+    }
 
-private Future<OperationResponse> sendNow(OperationRequest send) {
-sends.incrementAndGet();
+    private Future<OperationResponse> sendNow(OperationRequest send) {
+        sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Behavior.SILENT : behavior) {
             case HEALTHY -> respond(send);

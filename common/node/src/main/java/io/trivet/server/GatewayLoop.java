@@ -1,12 +1,8 @@
 package io.trivet.server;
 
-import java.util.ArrayList;
-import io.trivet.settings.HttpListenerSettings;
-import io.trivet.settings.HostPort;
-import io.trivet.membership.PortUnavailableException;
-import io.trivet.core.FutureSequence;
-import io.trivet.consul.ConsulApi;
 import io.trivet.auth.Privilege;
+import io.trivet.consul.ConsulApi;
+import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.routing.Gateway;
@@ -37,7 +33,10 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.membership.AddressLookup;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.PortUnavailableException;
 import io.trivet.scheduler.VertxScheduler;
+import io.trivet.settings.HostPort;
+import io.trivet.settings.HttpListenerSettings;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -45,6 +44,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.SocketAddress;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -155,9 +155,7 @@ public final class GatewayLoop {
 
     private Future<GatewayResult> submit(GatewayRequest operation) {
         Future<GatewayResult> submitted = gateway.submit(operation);
-        return wantedSamples.get() <= 0 
-                ? submitted
-                : submitted.onSuccess(result -> offerSample(operation));
+        return wantedSamples.get() <= 0 ? submitted : submitted.onSuccess(result -> offerSample(operation));
     }
 
     private Future<TransactionOutcome> run(TransactionRequest transaction) {
@@ -195,26 +193,29 @@ public final class GatewayLoop {
     /** Vert.x binds the address once, and gives new connections to the loops in turn. */
     Future<HttpServer> listen(SocketAddress address, Optional<Https> https) {
         HttpListenerSettings http = node.settings.http();
-Future<HttpServer> main = listen(api.createServer(https), address, "HTTP_PORT");
-if (http.consulPort().isEmpty()) {
-return main;
-}
-int port = http.consulPort().get();
-HttpServer consul = ConsulApi.createServer(api, https, new HostPort(http.advertisedHost(), port));
-SocketAddress second = SocketAddress.inetSocketAddress(port, http.host());
-return main.compose(listening -> listen(consul, second, "CONSUL_PORT").map(listening));
-}
+        Future<HttpServer> main = listen(api.createServer(https), address, "HTTP_PORT");
+        if (http.consulPort().isEmpty()) {
+            return main;
+        }
+        int port = http.consulPort().get();
+        HttpServer consul = ConsulApi.createServer(api, https, new HostPort(http.advertisedHost(), port));
+        SocketAddress second = SocketAddress.inetSocketAddress(port, http.host());
+        return main.compose(listening -> listen(consul, second, "CONSUL_PORT").map(listening));
+    }
 
-private Future<HttpServer> listen(HttpServer server, SocketAddress address, String setting) {
-servers.add(server);
-int port = Math.max(0, address.port());
-return server.listen(address).recover(cause -> Future.failedFuture(new PortUnavailableException(setting, address.host(), port, cause)));
-}
+    private Future<HttpServer> listen(HttpServer server, SocketAddress address, String setting) {
+        servers.add(server);
+        int port = Math.max(0, address.port());
+        return server.listen(address)
+                .recover(cause ->
+                        Future.failedFuture(new PortUnavailableException(setting, address.host(), port, cause)));
+    }
 
-/** Stops accepting requests, and gives running requests a short time to finish. */
+    /** Stops accepting requests, and gives running requests a short time to finish. */
     public Future<Void> close() {
         watchHub.close();
-        return FutureSequence.forEachConcurrently(servers, open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS));
+        return FutureSequence.forEachConcurrently(
+                servers, open -> open.shutdown(SHUTDOWN_GRACE_SECONDS, TimeUnit.SECONDS));
     }
 
     /** Calls the listener on this loop for the next client operations that have a result. Any thread may call this. */

@@ -31,7 +31,13 @@ final class ServerSettingsTest {
         assertEquals(Logging.Format.TEXT, settings.logs().format());
         assertEquals(
                 new HttpListenerSettings(
-                        "127.0.0.1", 8000, Optional.empty(), "127.0.0.1", Optional.empty(), List.of("localhost"), Optional.empty()),
+                        "127.0.0.1",
+                        8000,
+                        Optional.empty(),
+                        "127.0.0.1",
+                        Optional.empty(),
+                        List.of("localhost"),
+                        Optional.empty()),
                 settings.http());
         assertEquals(
                 new ClusterSettings(

@@ -13,7 +13,9 @@ import java.util.Optional;
  */
 public record HttpListenerSettings(
         String host,
-        int port, Optional<Integer> consulPort, String advertisedHost,
+        int port,
+        Optional<Integer> consulPort,
+        String advertisedHost,
         Optional<URI> publicUrl,
         List<String> allowedHosts,
         Optional<HttpsSettings> https) {
@@ -27,9 +29,11 @@ public record HttpListenerSettings(
             "The address that HTTP listens on. The default allows only this machine; `0.0.0.0` allows all.");
     private static final Setting<Integer> HTTP_PORT =
             Setting.of("HTTP_PORT", SettingType.PORT_OR_ANY, "8000", "The port that HTTP listens on.");
-    private static final Setting<Optional<Integer>> CONSUL_PORT = Setting.optional("CONSUL_PORT", SettingType.PORT,
-"A second port, such as 8500, for [the keys and sessions of Consul's API](consul.md). It is off by default.");
-private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
+    private static final Setting<Optional<Integer>> CONSUL_PORT = Setting.optional(
+            "CONSUL_PORT",
+            SettingType.PORT,
+            "A second port, such as 8500, for [the keys and sessions of Consul's API](consul.md). It is off by default.");
+    private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
             "PUBLIC_URL",
             SettingType.URL,
             "The URL at which clients reach this node, if it differs from its host and port.");
@@ -41,8 +45,13 @@ private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
             "The names allowed in the `Host` header, besides IP addresses; `*` allows all. This"
                     + " protects against DNS rebinding.");
 
-    public static final SettingGroup GROUP =
-            new SettingGroup("HTTP", List.of(HTTP_HOST, HTTP_PORT, CONSUL_PORT, PUBLIC_URL, ALLOWED_HOSTS), List.of(new SettingGroup.Rule(List.of(HTTP_PORT, CONSUL_PORT), given -> !given.get(CONSUL_PORT).equals(Optional.of(given.get(HTTP_PORT))), "CONSUL_PORT must differ from HTTP_PORT")));
+    public static final SettingGroup GROUP = new SettingGroup(
+            "HTTP",
+            List.of(HTTP_HOST, HTTP_PORT, CONSUL_PORT, PUBLIC_URL, ALLOWED_HOSTS),
+            List.of(new SettingGroup.Rule(
+                    List.of(HTTP_PORT, CONSUL_PORT),
+                    given -> !given.get(CONSUL_PORT).equals(Optional.of(given.get(HTTP_PORT))),
+                    "CONSUL_PORT must differ from HTTP_PORT")));
 
     /**
      * @param clusterHost the host to advertise if HTTP listens on a wildcard address
@@ -51,7 +60,8 @@ private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
         String host = configuration.get(HTTP_HOST);
         return new HttpListenerSettings(
                 host,
-                configuration.get(HTTP_PORT), configuration.get(CONSUL_PORT),
+                configuration.get(HTTP_PORT),
+                configuration.get(CONSUL_PORT),
                 WILDCARD_ADDRESSES.contains(host) ? clusterHost : host,
                 configuration.get(PUBLIC_URL),
                 configuration.get(ALLOWED_HOSTS),

@@ -1,7 +1,7 @@
 package io.trivet.core.watch;
 
-import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.sharing.SitePlan;
 import java.util.List;
 
 /**
@@ -10,22 +10,23 @@ import java.util.List;
  * @param timelyExpiry whether the leaders must delete these keys as soon as they expire
  */
 public record WatchFilter(Bytes prefix, boolean includeValues, boolean timelyExpiry) {
-/** The only internal keys that gateways can watch. They need cluster version 2, whose gateways hide them. */
-public static final Bytes GATEWAY_RECORDS = Bytes.of(new byte[] {SitePlan.RESERVED.array()[0], '/'});
+    /** The only internal keys that gateways can watch. They need cluster version 2, whose gateways hide them. */
+    public static final Bytes GATEWAY_RECORDS =
+            Bytes.of(new byte[] {SitePlan.RESERVED.array()[0], '/'});
 
     public WatchFilter(Bytes prefix, boolean includeValues) {
         this(prefix, includeValues, true);
     }
 
     static boolean isWatchable(Bytes key) {
-return !SitePlan.isInternal(key) || key.startsWith(GATEWAY_RECORDS);
-}
+        return !SitePlan.isInternal(key) || key.startsWith(GATEWAY_RECORDS);
+    }
 
-List<Change> apply(List<Change> changes) {
+    List<Change> apply(List<Change> changes) {
         return changes.stream()
                 .filter(change -> change.key().startsWith(prefix))
                 .filter(change -> !prefix.isEmpty() || !SitePlan.isInternal(change.key()))
-.map(change -> includeValues ? change : change.withoutValue())
+                .map(change -> includeValues ? change : change.withoutValue())
                 .toList();
     }
 }

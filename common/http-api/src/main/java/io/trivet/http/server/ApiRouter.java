@@ -29,11 +29,11 @@ public final class ApiRouter {
 
     private final HttpDispatcher server;
     private final Dialect dialect;
-private final Router router;
+    private final Router router;
     private final List<Route> routes = new ArrayList<>();
 
     public ApiRouter(HttpDispatcher server, Dialect dialect) {
-this.dialect = dialect;
+        this.dialect = dialect;
         this.server = server;
         this.router = Router.router(server.vertx);
         router.route()

@@ -81,15 +81,15 @@ public final class Caller {
     }
 
     /** Returns a caller with all keys, for the gateway's own work. That work counts as this user's in the queues. */
-public Caller detached() {
-User unlimited = User.of(user().name(), UserRole.OPERATOR, Optional.empty(), Optional.empty());
-Origin always = new Origin(() -> true, any -> Future.succeededFuture());
-Caller detached = new Caller(credentials, new Identity(unlimited, "", Optional.empty()), privilege, always);
-detached.turn = turn;
-return detached;
-}
+    public Caller detached() {
+        User unlimited = User.of(user().name(), UserRole.OPERATOR, Optional.empty(), Optional.empty());
+        Origin always = new Origin(() -> true, any -> Future.succeededFuture());
+        Caller detached = new Caller(credentials, new Identity(unlimited, "", Optional.empty()), privilege, always);
+        detached.turn = turn;
+        return detached;
+    }
 
-boolean isConnected() {
+    boolean isConnected() {
         return origin.isConnected.getAsBoolean();
     }
 

@@ -1,6 +1,5 @@
 package io.trivet.http.server;
 
-import java.util.List;
 import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
@@ -11,6 +10,7 @@ import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

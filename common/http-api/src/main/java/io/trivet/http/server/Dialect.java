@@ -1,8 +1,8 @@
 package io.trivet.http.server;
 
-import java.util.List;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
 
 /** The conventions in which the APIs of two ports differ. All checks and limits are the same on both. */
 public interface Dialect {

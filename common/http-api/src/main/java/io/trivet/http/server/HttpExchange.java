@@ -27,7 +27,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     final ClientConnection connection;
 
     private final Dialect dialect;
-private final HttpMethod method;
+    private final HttpMethod method;
     private final HttpVersion version;
     private final MultiMap headers;
     private final long startNanos = System.nanoTime();
@@ -36,10 +36,16 @@ private final HttpMethod method;
     private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
 
-    HttpExchange(HttpDispatcher server, Dialect dialect, HttpConnection http, HttpMethod method, HttpVersion version, MultiMap headers) {
+    HttpExchange(
+            HttpDispatcher server,
+            Dialect dialect,
+            HttpConnection http,
+            HttpMethod method,
+            HttpVersion version,
+            MultiMap headers) {
         this.server = server;
         this.dialect = dialect;
-this.http = http;
+        this.http = http;
         this.connection = ClientConnection.of(http);
         this.method = method;
         this.version = version;
@@ -153,7 +159,9 @@ this.http = http;
                                     0, Optional.of(disconnected()), () -> unlessRevoked(Future.succeededFuture()))
                             : ApiRequest.Waiting.JUST_STARTED;
                     Future<ApiResponse> response = server.serve(
-                            dialect, route, new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
+                            dialect,
+                            route,
+                            new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
                     // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
@@ -206,10 +214,10 @@ this.http = http;
         }
         LOG.atError().setCause(failure).addKeyValue("route", routeLabel).log("A request failed with an internal error");
         return new ProblemException(
-                        ProblemType.INTERNAL_ERROR,
-                        "The request failed with an internal error; see this node's log."
-                                + " A write may or may not have been applied."
-                                + " Read the data to check, or retry with the same Idempotency-Key.");
+                ProblemType.INTERNAL_ERROR,
+                "The request failed with an internal error; see this node's log."
+                        + " A write may or may not have been applied."
+                        + " Read the data to check, or retry with the same Idempotency-Key.");
     }
 
     final void onSent(int status) {

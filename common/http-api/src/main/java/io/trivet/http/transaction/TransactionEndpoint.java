@@ -128,12 +128,12 @@ public final class TransactionEndpoint implements Endpoint {
         return ClusterLookup.requireMap(cluster).clusterVersion() < Release.SECOND_CLUSTER_VERSION
                 ? StoredLimit.NONE
                 : storedLimit(maxValueBytes);
-}
+    }
 
-public static StoredLimit storedLimit(int maxValueBytes) {
-long totalBytes = (long) MAX_STORED_VALUES * Math.max(maxValueBytes, DEFAULT_VALUE_BYTES);
-return new StoredLimit(KeyState.Content.LARGE_BYTES, totalBytes, false);
-}
+    public static StoredLimit storedLimit(int maxValueBytes) {
+        long totalBytes = (long) MAX_STORED_VALUES * Math.max(maxValueBytes, DEFAULT_VALUE_BYTES);
+        return new StoredLimit(KeyState.Content.LARGE_BYTES, totalBytes, false);
+    }
 
     /** Until the upgrade is finalized, a leader may be unable to read the fencing number. */
     private Condition forClusterVersion(Condition condition) {

@@ -1,29 +1,30 @@
 package io.trivet.system.oracle;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Assumptions;
-import java.util.stream.Stream;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Callable;
-import java.util.TreeMap;
-import java.util.Random;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.Collections;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.net.http.HttpClient;
-import java.net.ServerSocket;
-import java.io.IOException;
-import java.io.File;
-import io.trivet.system.support.ProgressLog;
-import io.trivet.system.cluster.LocalTestCluster;
+
 import io.trivet.fixture.Waits;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.support.ProgressLog;
+import java.io.File;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 
 /** Sends the same requests to Consul and to two Trivet nodes. Set their number and seed with -Drequests and -Dseed. */
 final class ConsulOracleIT {
@@ -33,28 +34,59 @@ final class ConsulOracleIT {
     private static final int CONSUL_PORT_OFFSET = 500;
     private static final int THREADS = 24;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
     private final Map<String, Integer> statuses = Collections.synchronizedMap(new TreeMap<>());
 
     @Test
     void randomRequestsGetTheSameAnswers() throws Exception {
-        Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(folder -> Files.isExecutable(Path.of(folder, "consul"))), "consul is not on the PATH");
+        Assumptions.assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "consul"))),
+                "consul is not on the PATH");
         int oraclePort = freePort();
         Process oracle = startOracle(oraclePort);
         try (LocalTestCluster cluster = new LocalTestCluster(1, 3)) {
-            cluster.run("-d", "--consul", "--workers", "3", "--port", Integer.toString(cluster.node("c1").port()));
+            cluster.run(
+                    "-d",
+                    "--consul",
+                    "--workers",
+                    "3",
+                    "--port",
+                    Integer.toString(cluster.node("c1").port()));
             OracleRequests.Call probe = new OracleRequests.Call("PUT", "session/create", "{\"Name\": \"probe\"}");
-            Waits.within(Duration.ofMinutes(1)).ignoreExceptions().until(() -> new OracleClient(http, List.of(oraclePort)).send(probe).startsWith("200"));
-            compareAll(oraclePort, Stream.of("c1", "w1").map(name -> cluster.node(name).port() + CONSUL_PORT_OFFSET).toList());
+            Waits.within(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> new OracleClient(http, List.of(oraclePort))
+                            .send(probe)
+                            .startsWith("200"));
+            compareAll(
+                    oraclePort,
+                    Stream.of("c1", "w1")
+                            .map(name -> cluster.node(name).port() + CONSUL_PORT_OFFSET)
+                            .toList());
         } finally {
             oracle.destroyForcibly();
         }
     }
 
     private static Process startOracle(int port) throws IOException {
-        String ports = "ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }".formatted(port, freePort(), freePort());
-        return new ProcessBuilder("consul", "agent", "-dev", "-log-level=err", "-hcl", ports, "-hcl", "disable_update_check = true")
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        String ports = "ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }"
+                .formatted(port, freePort(), freePort());
+        return new ProcessBuilder(
+                        "consul",
+                        "agent",
+                        "-dev",
+                        "-log-level=err",
+                        "-hcl",
+                        ports,
+                        "-hcl",
+                        "disable_update_check = true")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     private static int freePort() throws IOException {
@@ -65,7 +97,8 @@ final class ConsulOracleIT {
 
     private void compareAll(int oraclePort, List<Integer> ports) throws Exception {
         List<Callable<Optional<String>>> prefixes = new ArrayList<>();
-        new Random(Long.getLong("seed", 1)).longs(Math.max(1, Integer.getInteger("requests", 3_000) / REQUESTS_PER_PREFIX))
+        new Random(Long.getLong("seed", 1))
+                .longs(Math.max(1, Integer.getInteger("requests", 3_000) / REQUESTS_PER_PREFIX))
                 .forEach(seed -> prefixes.add(() -> firstDifference(seed, oraclePort, ports)));
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         ProgressLog progress = new ProgressLog();
@@ -90,7 +123,14 @@ final class ConsulOracleIT {
             String expected = oracle.send(call);
             String actual = trivet.send(call);
             if (!expected.equals(actual)) {
-                return Optional.of("Request %d: %s%n  Consul: %s from %s%n  Trivet: %s from %s".formatted(i, call, expected, oracle.lastBody().replaceAll("\\s+", " "), actual, trivet.lastBody()));
+                return Optional.of("Request %d: %s%n  Consul: %s from %s%n  Trivet: %s from %s"
+                        .formatted(
+                                i,
+                                call,
+                                expected,
+                                oracle.lastBody().replaceAll("\\s+", " "),
+                                actual,
+                                trivet.lastBody()));
             }
             statuses.merge(actual.substring(0, 3), 1, Integer::sum);
         }

@@ -1,23 +1,23 @@
 package io.trivet.system.oracle;
 
-import io.vertx.core.json.Json;
-import java.util.regex.Pattern;
-import java.util.UUID;
-import java.util.TreeMap;
-import java.util.OptionalLong;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.time.Duration;
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest;
-import java.net.http.HttpClient;
-import java.net.URI;
-import java.io.IOException;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
 import io.trivet.local.tools.LocalPorts;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** Sends the requests of one prefix to some ports in turn, and describes each answer in a form that can be compared. */
 final class OracleClient {
@@ -42,10 +42,14 @@ final class OracleClient {
 
     String send(OracleRequests.Call call) throws IOException, InterruptedException {
         URI uri = URI.create(LocalPorts.url(ports.get(sent++ % ports.size())) + "/v1/" + fill(call.target()));
-        HttpRequest request = HttpRequest.newBuilder(uri).method(call.method(), HttpRequest.BodyPublishers.ofString(fill(call.body()))).timeout(Duration.ofSeconds(30)).build();
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .method(call.method(), HttpRequest.BodyPublishers.ofString(fill(call.body())))
+                .timeout(Duration.ofSeconds(30))
+                .build();
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
         lastBody = response.body();
-        String answer = response.statusCode() + " " + describeBody(call, response.statusCode()) + describeIndex(call, response);
+        String answer =
+                response.statusCode() + " " + describeBody(call, response.statusCode()) + describeIndex(call, response);
         for (Map.Entry<String, String> session : sessionIds.entrySet()) {
             answer = answer.replace(session.getValue(), session.getKey());
         }
@@ -53,7 +57,10 @@ final class OracleClient {
     }
 
     private String fill(String text) {
-        return PLACEHOLDER.matcher(text).replaceAll(name -> sessionIds.getOrDefault(name.group(1), indexes.getOrDefault(name.group(1), 0L).toString()));
+        return PLACEHOLDER
+                .matcher(text)
+                .replaceAll(name -> sessionIds.getOrDefault(
+                        name.group(1), indexes.getOrDefault(name.group(1), 0L).toString()));
     }
 
     /** The texts of errors differ. */

@@ -1,16 +1,27 @@
 package io.trivet.system.oracle;
 
-import java.util.Random;
-import java.util.List;
-import java.util.ArrayList;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 
 /**
  * Generates random requests for one prefix. Each server has its own IDs and indexes, so a request has placeholders:
  * {@code <s1>} is a session, and {@code <KEY>} is the last index that the server has shown for that key.
  */
 final class OracleRequests {
-    private static final List<String> VERBS = List.of("set", "set", "cas", "lock", "unlock", "get", "check-index", "check-session", "check-not-exists", "delete", "delete-cas");
+    private static final List<String> VERBS = List.of(
+            "set",
+            "set",
+            "cas",
+            "lock",
+            "unlock",
+            "get",
+            "check-index",
+            "check-session",
+            "check-not-exists",
+            "delete",
+            "delete-cas");
 
     private final Random random;
     private final String prefix;
@@ -30,7 +41,8 @@ final class OracleRequests {
         String value = oneOf("", "v", "v", "ü\n\"", "x".repeat(300));
         return switch (random.nextInt(20)) {
             case 0, 1, 2, 3 -> new Call("GET", path + oneOf("", "", "?raw", "?stale", "?consistent=1&dc=dc1"), "");
-            case 4 -> new Call("GET", folder() + oneOf("?recurse", "?keys", "?keys&separator=/", "?keys&separator=b"), "");
+            case 4 ->
+                new Call("GET", folder() + oneOf("?recurse", "?keys", "?keys&separator=/", "?keys&separator=b"), "");
             case 5 -> new Call("GET", "kv/" + prefix + "?recurse&wait=1ms&index=<tree>", "");
             case 6, 7 -> new Call("PUT", oneOf(path, flagged), value);
             case 8, 9 -> new Call("PUT", flagged + "&cas=" + index(key), value);
@@ -64,7 +76,8 @@ final class OracleRequests {
             String key = key();
             operations.add("""
                     {"KV": {"Verb": "%s", "Key": "%s", "Value": "%08x", "Flags": %s, "Index": %s, "Session": "%s"}}\
-                    """.formatted(VERBS.get(random.nextInt(VERBS.size())), key, random.nextInt(), flags(), index(key), session()));
+                    """.formatted(
+                    VERBS.get(random.nextInt(VERBS.size())), key, random.nextInt(), flags(), index(key), session()));
         }
         return new Call("PUT", "txn", operations.toString());
     }
@@ -76,11 +89,30 @@ final class OracleRequests {
                 new Call("POST", oneOf(path, "txn", "session/create"), ""),
                 new Call("GET", path + oneOf("?index=" + number, "?index=2&wait=soon"), ""),
                 new Call("PUT", path + oneOf("?flags=", "?cas=") + number, "v"),
-                new Call("PUT", path + oneOf("?cas=0&acquire=" + session(), "?acquire=", "?release=", "?acquire=x", "?release=x"), "v"),
+                new Call(
+                        "PUT",
+                        path
+                                + oneOf(
+                                        "?cas=0&acquire=" + session(),
+                                        "?acquire=",
+                                        "?release=",
+                                        "?acquire=x",
+                                        "?release=x"),
+                        "v"),
                 new Call("DELETE", path + oneOf("?cas=" + number, "?cas=1&recurse"), ""),
                 new Call("PUT", "txn", oneOf("", "{}", "[1]", "[{", "[{\"KV\": {\"Value\": \"?\"}}]")),
                 new Call("PUT", oneOf("session/renew/", "session/destroy/") + oneOf("", "x"), ""),
-                new Call("PUT", "session/create", oneOf("{", "[]", "{\"TTL\": 5}", "{\"TTL\": \"25h\"}", "{\"TTL\": \"soon\"}", "{\"TTL\": \"1h\", \"Behavior\": \"x\"}", "{\"TTL\": \"1h\", \"LockDelay\": \"x\"}")));
+                new Call(
+                        "PUT",
+                        "session/create",
+                        oneOf(
+                                "{",
+                                "[]",
+                                "{\"TTL\": 5}",
+                                "{\"TTL\": \"25h\"}",
+                                "{\"TTL\": \"soon\"}",
+                                "{\"TTL\": \"1h\", \"Behavior\": \"x\"}",
+                                "{\"TTL\": \"1h\", \"LockDelay\": \"x\"}")));
     }
 
     private String key() {
