@@ -1,159 +1,178 @@
 package io.trivet.system;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
-import java.util.stream.Stream;
-import java.util.Random;
-import java.util.List;
-import java.util.Collections;
-import java.util.ArrayList;
-import java.time.Instant;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.Future;
-import io.trivet.system.support.TimedWait;
-import io.trivet.system.support.ProgressLog;
-import io.trivet.system.consul.SessionLoad;
-import io.trivet.system.consul.ConsulClient.Reply;
-import io.trivet.system.consul.ConsulClient;
-import io.trivet.system.consul.BlockingQueries;
-import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.cluster.LoopbackCut;
-import io.trivet.system.cluster.LocalTestCluster;
-import io.trivet.system.cluster.ClusterUnderTest;
-import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.TlsMode;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.trivet.fixture.TestRun;
+import io.trivet.local.TlsMode;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.LoopbackCut;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.consul.BlockingQueries;
+import io.trivet.system.consul.ConsulClient;
+import io.trivet.system.consul.ConsulClient.Reply;
+import io.trivet.system.consul.SessionLoad;
+import io.trivet.system.support.ProgressLog;
+import io.trivet.system.support.TimedWait;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Checks the sessions and blocking queries of {@code CONSUL_PORT} on three real nodes. */
 class ConsulSystemIT {
-private static final int MAX_FAULT_MILLIS = 8_000;
-private static final int HOLDERS_PER_FAULT = 5;
+    private static final int MAX_FAULT_MILLIS = 8_000;
+    private static final int HOLDERS_PER_FAULT = 5;
 
-/** Covers two full waits of each query. */
-private static final Duration IDLE_TIME = Duration.ofSeconds(65);
+    /** Covers two full waits of each query. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(65);
 
-private ClusterFixture fixture;
-private LocalTestCluster cluster;
-private ConsulClient consul;
+    private ClusterFixture fixture;
+    private LocalTestCluster cluster;
+    private ConsulClient consul;
 
-private enum Fault { PAUSE, KILL, CUT }
+    private enum Fault {
+        PAUSE,
+        KILL,
+        CUT
+    }
 
-@BeforeEach
-void start() throws IOException {
-fixture = new ClusterFixture(0, 3, Path.of("target", "consul-logs"));
-cluster = fixture.cluster();
-consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
-LoopbackCut.prepare(cluster);
-cluster.start(TlsMode.OFF, "--consul");
-}
+    @BeforeEach
+    void start() throws IOException {
+        fixture = new ClusterFixture(0, 3, Path.of("target", "consul-logs"));
+        cluster = fixture.cluster();
+        consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
+        LoopbackCut.prepare(cluster);
+        cluster.start(TlsMode.OFF, "--consul");
+    }
 
-@AfterEach
-void stop() {
-fixture.close();
-}
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
 
-@Test
-void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
-long seed = Long.getLong("seed", System.currentTimeMillis());
-Random random = new Random(seed);
-List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
-if (!LoopbackCut.isAvailable()) {
-faults.remove(Fault.CUT);
-}
-fixture.log("Faults: %s, seed %d.", faults, seed);
-Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("minutes", 0)));
-try (SessionLoad load = new SessionLoad(fixture.loop(), HttpAccess.PLAIN, cluster.nodes(), "contest/", Duration.ofMillis(20))) {
-fixture.run(() -> {
-do {
-Collections.shuffle(faults, random);
-faults.forEach(fault -> inject(fault, load, random));
-} while (Instant.now().isBefore(end));
-fixture.log("History checked: %s.", load.stopAndVerify());
-});
-}
-}
+    @Test
+    void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
+        long seed = Long.getLong("seed", System.currentTimeMillis());
+        Random random = new Random(seed);
+        List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
+        if (!LoopbackCut.isAvailable()) {
+            faults.remove(Fault.CUT);
+        }
+        fixture.log("Faults: %s, seed %d.", faults, seed);
+        Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("minutes", 0)));
+        try (SessionLoad load =
+                new SessionLoad(fixture.loop(), HttpAccess.PLAIN, cluster.nodes(), "contest/", Duration.ofMillis(20))) {
+            fixture.run(() -> {
+                do {
+                    Collections.shuffle(faults, random);
+                    faults.forEach(fault -> inject(fault, load, random));
+                } while (Instant.now().isBefore(end));
+                fixture.log("History checked: %s.", load.stopAndVerify());
+            });
+        }
+    }
 
-/** A fault lasts for a random time, and then until the locks have changed hands despite it. */
-private void inject(Fault fault, SessionLoad load, Random random) {
-load.awaitHolders(4 * HOLDERS_PER_FAULT);
-NodeUnderTest node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
-List<String> names = List.of(node.name());
-Runnable wait = () -> {
-TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_FAULT_MILLIS)));
-load.awaitHolders(HOLDERS_PER_FAULT);
-};
-fixture.log("%s %s", fault, node);
-if (fault == Fault.PAUSE) {
-cluster.pause(names);
-wait.run();
-cluster.unpause(names);
-} else if (fault == Fault.KILL) {
-cluster.kill(names);
-wait.run();
-cluster.start(names);
-} else {
-LoopbackCut.during(node, wait);
-}
-}
+    /** A fault lasts for a random time, and then until the locks have changed hands despite it. */
+    private void inject(Fault fault, SessionLoad load, Random random) {
+        load.awaitHolders(4 * HOLDERS_PER_FAULT);
+        NodeUnderTest node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+        List<String> names = List.of(node.name());
+        Runnable wait = () -> {
+            TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_FAULT_MILLIS)));
+            load.awaitHolders(HOLDERS_PER_FAULT);
+        };
+        fixture.log("%s %s", fault, node);
+        if (fault == Fault.PAUSE) {
+            cluster.pause(names);
+            wait.run();
+            cluster.unpause(names);
+        } else if (fault == Fault.KILL) {
+            cluster.kill(names);
+            wait.run();
+            cluster.start(names);
+        } else {
+            LoopbackCut.during(node, wait);
+        }
+    }
 
-@Test
-void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
-assumeTrue(LoopbackCut.isAvailable(), "A cut needs root and iptables.");
-NodeUnderTest node = cluster.node("w1");
-String session = new JsonObject(consul.put(node, "/v1/session/create", "{\"TTL\": \"1h\"}").text()).getString("ID");
-assertEquals("true", consul.put(node, "/v1/kv/leader?acquire=" + session, "").text());
-String path = "/v1/kv/leader?index=" + consul.get(node, "/v1/kv/leader").await().index();
-Future<Reply> waiting = consul.get(node, path);
-// A shorter query outlasts the first reads, so that the cut cannot simply fail one of them.
-assertEquals(200, consul.get(node, path + "&wait=2s").await().status());
-assertFalse(waiting.isComplete());
-fixture.run(() -> LoopbackCut.during(node, () -> {
-long start = System.nanoTime();
-assertEquals(500, waiting.await().status());
-fixture.log("%.1f s after the cut: %s", ProgressLog.secondsSince(start), waiting.result().text());
-assertEquals(500, consul.get(node, path).await().status());
-}));
-}
+    @Test
+    void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
+        assumeTrue(LoopbackCut.isAvailable(), "A cut needs root and iptables.");
+        NodeUnderTest node = cluster.node("w1");
+        String session = new JsonObject(consul.put(node, "/v1/session/create", "{\"TTL\": \"1h\"}")
+                        .text())
+                .getString("ID");
+        assertEquals(
+                "true", consul.put(node, "/v1/kv/leader?acquire=" + session, "").text());
+        String path = "/v1/kv/leader?index="
+                + consul.get(node, "/v1/kv/leader").await().index();
+        Future<Reply> waiting = consul.get(node, path);
+        // A shorter query outlasts the first reads, so that the cut cannot simply fail one of them.
+        assertEquals(200, consul.get(node, path + "&wait=2s").await().status());
+        assertFalse(waiting.isComplete());
+        fixture.run(() -> LoopbackCut.during(node, () -> {
+            long start = System.nanoTime();
+            assertEquals(500, waiting.await().status());
+            fixture.log(
+                    "%.1f s after the cut: %s",
+                    ProgressLog.secondsSince(start), waiting.result().text());
+            assertEquals(500, consul.get(node, path).await().status());
+        }));
+    }
 
-/** With {@code -Dlong}, this also prints the CPU time that the queries cost while nothing changes. */
-@Test
-void aThousandBlockingQueriesSeeEachChange() throws IOException {
-fixture.run(() -> {
-try (BlockingQueries queries = new BlockingQueries(consul, cluster.nodes())) {
-for (int prefixes : List.of(BlockingQueries.PREFIXES, 1)) {
-List<Long> millis = Stream.generate(() -> queries.change(prefixes)).limit(TestRun.LONG ? 20 : 3).toList();
-fixture.log("All queries have seen a change of %d prefixes after %s ms.", prefixes, millis);
-}
-if (TestRun.LONG) {
-queries.stagger();
-measureIdleCpu("with");
-queries.change(BlockingQueries.PREFIXES);
-}
-}
-if (TestRun.LONG) {
-measureIdleCpu("without");
-}
-});
-}
+    /** With {@code -Dlong}, this also prints the CPU time that the queries cost while nothing changes. */
+    @Test
+    void aThousandBlockingQueriesSeeEachChange() throws IOException {
+        fixture.run(() -> {
+            try (BlockingQueries queries = new BlockingQueries(consul, cluster.nodes())) {
+                for (int prefixes : List.of(BlockingQueries.PREFIXES, 1)) {
+                    List<Long> millis = Stream.generate(() -> queries.change(prefixes))
+                            .limit(TestRun.LONG ? 20 : 3)
+                            .toList();
+                    fixture.log("All queries have seen a change of %d prefixes after %s ms.", prefixes, millis);
+                }
+                if (TestRun.LONG) {
+                    queries.stagger();
+                    measureIdleCpu("with");
+                    queries.change(BlockingQueries.PREFIXES);
+                }
+            }
+            if (TestRun.LONG) {
+                measureIdleCpu("without");
+            }
+        });
+    }
 
-private void measureIdleCpu(String with) {
-TimedWait.sleep(IDLE_TIME.dividedBy(2)); // The earlier waits end.
-long before = cpuMillis();
-TimedWait.sleep(IDLE_TIME);
-fixture.log("Nodes and databases use %.1f %% of a core %s queries.", 100.0 * (cpuMillis() - before) / IDLE_TIME.toMillis(), with);
-}
+    private void measureIdleCpu(String with) {
+        TimedWait.sleep(IDLE_TIME.dividedBy(2)); // The earlier waits end.
+        long before = cpuMillis();
+        TimedWait.sleep(IDLE_TIME);
+        fixture.log(
+                "Nodes and databases use %.1f %% of a core %s queries.",
+                100.0 * (cpuMillis() - before) / IDLE_TIME.toMillis(), with);
+    }
 
-private long cpuMillis() {
-return cluster.workersWithData().stream().flatMap(worker -> Stream.of(worker, ClusterUnderTest.databaseOf(worker)))
-.map(name -> ProcessHandle.of(cluster.pidOf(name)).orElseThrow())
-.flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-.flatMap(process -> process.info().totalCpuDuration().stream()).mapToLong(Duration::toMillis).sum();
-}
+    private long cpuMillis() {
+        return cluster.workersWithData().stream()
+                .flatMap(worker -> Stream.of(worker, ClusterUnderTest.databaseOf(worker)))
+                .map(name -> ProcessHandle.of(cluster.pidOf(name)).orElseThrow())
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toMillis)
+                .sum();
+    }
 }

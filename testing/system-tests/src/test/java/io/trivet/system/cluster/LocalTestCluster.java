@@ -149,11 +149,12 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     public void start(TlsMode tls, String... options) {
         local.setStorageThreads(MAX_WORKERS, Integer.getInteger("threads", 1));
-        String usual = "-d --tls %s --port %d --workers %d --controllers %d".formatted(tls.text(), port, workerSet.all().size(), controllers);
-run(Stream.concat(Stream.of(usual.split(" ")), Stream.of(options)).toArray(String[]::new));
-}
+        String usual = "-d --tls %s --port %d --workers %d --controllers %d"
+                .formatted(tls.text(), port, workerSet.all().size(), controllers);
+        run(Stream.concat(Stream.of(usual.split(" ")), Stream.of(options)).toArray(String[]::new));
+    }
 
-/** Adds a worker and waits until it is ready. */
+    /** Adds a worker and waits until it is ready. */
     public NodeUnderTest add() {
         run("add");
         return workerSet.grow();

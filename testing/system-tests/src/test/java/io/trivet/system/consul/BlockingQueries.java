@@ -1,93 +1,103 @@
 package io.trivet.system.consul;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
-import java.util.stream.IntStream;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import java.util.List;
-import java.time.Duration;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import io.trivet.system.consul.ConsulClient.Reply;
-import io.trivet.system.cluster.NodeUnderTest;
+
 import io.trivet.fixture.Waits;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.consul.ConsulClient.Reply;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
 
 /** Keeps ten blocking queries open on each of 100 prefixes. The queries of one prefix are spread over all nodes. */
 public final class BlockingQueries implements AutoCloseable {
-public static final int PREFIXES = 100;
-private static final int QUERIES = 10 * PREFIXES;
+    public static final int PREFIXES = 100;
+    private static final int QUERIES = 10 * PREFIXES;
 
-/** The end of a full wait would also reveal a change, so this limit is shorter. */
-private static final Duration WAKE_TIMEOUT = Duration.ofSeconds(20);
+    /** The end of a full wait would also reveal a change, so this limit is shorter. */
+    private static final Duration WAKE_TIMEOUT = Duration.ofSeconds(20);
 
-private static final int FULL_WAIT_MILLIS = 30_000;
+    private static final int FULL_WAIT_MILLIS = 30_000;
 
-private final AtomicLongArray seenFlags = new AtomicLongArray(QUERIES);
-private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-private final ConsulClient consul;
-private final List<NodeUnderTest> nodes;
-private long flags;
-private volatile boolean staggered;
-private volatile boolean closed;
+    private final AtomicLongArray seenFlags = new AtomicLongArray(QUERIES);
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final ConsulClient consul;
+    private final List<NodeUnderTest> nodes;
+    private long flags;
+    private volatile boolean staggered;
+    private volatile boolean closed;
 
-/** Returns when each query has its first result. */
-public BlockingQueries(ConsulClient consul, List<NodeUnderTest> nodes) {
-this.consul = consul;
-this.nodes = nodes;
-write(PREFIXES);
-// The lowest index that can block.
-IntStream.range(0, QUERIES).forEach(query -> ask(query, new Reply(0, 2, ""), FULL_WAIT_MILLIS));
-awaitSeen(PREFIXES);
-}
+    /** Returns when each query has its first result. */
+    public BlockingQueries(ConsulClient consul, List<NodeUnderTest> nodes) {
+        this.consul = consul;
+        this.nodes = nodes;
+        write(PREFIXES);
+        // The lowest index that can block.
+        IntStream.range(0, QUERIES).forEach(query -> ask(query, new Reply(0, 2, ""), FULL_WAIT_MILLIS));
+        awaitSeen(PREFIXES);
+    }
 
-private void ask(int query, Reply last, int waitMillis) {
-String path = "/v1/kv/watched/%d/?recurse&index=%d&wait=%dms".formatted(query * PREFIXES / QUERIES, last.index(), waitMillis);
-consul.get(nodes.get(query % nodes.size()), path).onSuccess(reply -> {
-boolean changed = !reply.text().equals(last.text());
-if (reply.status() != 200 || Long.signum(reply.index() - last.index()) != (changed ? 1 : 0)) {
-failures.add(reply + " after " + last);
-} else if (!closed) {
-ask(query, reply, staggered && changed ? ThreadLocalRandom.current().nextInt(1, FULL_WAIT_MILLIS) : FULL_WAIT_MILLIS);
-seenFlags.set(query, new JsonArray(reply.text()).getJsonObject(0).getLong("Flags"));
-}
-});
-}
+    private void ask(int query, Reply last, int waitMillis) {
+        String path = "/v1/kv/watched/%d/?recurse&index=%d&wait=%dms"
+                .formatted(query * PREFIXES / QUERIES, last.index(), waitMillis);
+        consul.get(nodes.get(query % nodes.size()), path).onSuccess(reply -> {
+            boolean changed = !reply.text().equals(last.text());
+            if (reply.status() != 200 || Long.signum(reply.index() - last.index()) != (changed ? 1 : 0)) {
+                failures.add(reply + " after " + last);
+            } else if (!closed) {
+                ask(
+                        query,
+                        reply,
+                        staggered && changed
+                                ? ThreadLocalRandom.current().nextInt(1, FULL_WAIT_MILLIS)
+                                : FULL_WAIT_MILLIS);
+                seenFlags.set(
+                        query, new JsonArray(reply.text()).getJsonObject(0).getLong("Flags"));
+            }
+        });
+    }
 
-/** Changes this many prefixes at once. Returns the milliseconds from the write's answer to that of the last query. */
-public long change(int prefixes) {
-write(prefixes);
-long start = System.nanoTime();
-awaitSeen(prefixes);
-return Duration.ofNanos(System.nanoTime() - start).toMillis();
-}
+    /** Changes this many prefixes at once. Returns the milliseconds from the write's answer to that of the last query. */
+    public long change(int prefixes) {
+        write(prefixes);
+        long start = System.nanoTime();
+        awaitSeen(prefixes);
+        return Duration.ofNanos(System.nanoTime() - start).toMillis();
+    }
 
-/** Makes the waits end at different times, as those of independent clients do. They then share fewer reads. */
-public void stagger() {
-staggered = true;
-change(PREFIXES);
-staggered = false;
-}
+    /** Makes the waits end at different times, as those of independent clients do. They then share fewer reads. */
+    public void stagger() {
+        staggered = true;
+        change(PREFIXES);
+        staggered = false;
+    }
 
-private void write(int prefixes) {
-flags++;
-JsonArray operations = new JsonArray();
-for (int i = 0; i < prefixes; i++) {
-operations.add(JsonObject.of("KV", JsonObject.of("Verb", "set", "Key", "watched/" + i + "/key", "Flags", flags)));
-}
-Waits.awaitInCluster(() -> consul.put(nodes.get(0), "/v1/txn", operations.encode()).status() == 200);
-}
+    private void write(int prefixes) {
+        flags++;
+        JsonArray operations = new JsonArray();
+        for (int i = 0; i < prefixes; i++) {
+            operations.add(
+                    JsonObject.of("KV", JsonObject.of("Verb", "set", "Key", "watched/" + i + "/key", "Flags", flags)));
+        }
+        Waits.awaitInCluster(
+                () -> consul.put(nodes.get(0), "/v1/txn", operations.encode()).status() == 200);
+    }
 
-private void awaitSeen(int prefixes) {
-Waits.within(WAKE_TIMEOUT).until(() -> {
-assertNull(failures.peek());
-return IntStream.range(0, prefixes * QUERIES / PREFIXES).allMatch(query -> seenFlags.get(query) == flags);
-});
-}
+    private void awaitSeen(int prefixes) {
+        Waits.within(WAKE_TIMEOUT).until(() -> {
+            assertNull(failures.peek());
+            return IntStream.range(0, prefixes * QUERIES / PREFIXES).allMatch(query -> seenFlags.get(query) == flags);
+        });
+    }
 
-@Override
-public void close() {
-closed = true;
-}
+    @Override
+    public void close() {
+        closed = true;
+    }
 }

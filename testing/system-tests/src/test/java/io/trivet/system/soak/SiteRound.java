@@ -1,13 +1,13 @@
 package io.trivet.system.soak;
 
-import io.trivet.system.consul.SessionLoad;
-import io.trivet.system.cluster.ClientEventLoop;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.chaos.ChaosFault;
 import io.trivet.system.chaos.ChaosFaultGenerator;
 import io.trivet.system.chaos.CheckedLoad;
 import io.trivet.system.chaos.LoadPace;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.consul.SessionLoad;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.support.ProgressLog;
@@ -32,8 +32,8 @@ public final class SiteRound implements AutoCloseable {
     private final ChaosFaultGenerator faults;
     private final LockedCounter locks;
     private final ClientEventLoop sessionLoop = new ClientEventLoop();
-private final SessionLoad sessions;
-private final ShortWatches watches;
+    private final SessionLoad sessions;
+    private final ShortWatches watches;
     private final SiteWriter writer;
     private final TimedCalls transactions;
     private final TimedCalls lists;
@@ -49,8 +49,9 @@ private final ShortWatches watches;
         faults = load.faults(Optional.empty(), random.split());
         load.start();
         locks = new LockedCounter(site.client());
-        sessions = new SessionLoad(sessionLoop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(1));
-watches = new ShortWatches(site.client());
+        sessions = new SessionLoad(
+                sessionLoop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(1));
+        watches = new ShortWatches(site.client());
         writer = new SiteWriter(site);
         transactions = TimedCalls.ofTransactions(site.client());
         lists = TimedCalls.ofLists(site.client());
@@ -75,7 +76,7 @@ watches = new ShortWatches(site.client());
     public void stop(Duration time) {
         assertTrue(load.hasCheckedEnough(time), "Too few transfers, reads or backups of the bank succeeded.");
         load.stop();
-progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
+        progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
         writer.stop();
         progress.log("%s; %s; %s.", writer, locks.stopAndVerify(), watches.stopAndVerify());
         progress.log("%s: %s; %s.", site.name(), transactions.stopAndVerify(), lists.stopAndVerify());
@@ -94,7 +95,7 @@ progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
     @Override
     public void close() {
         sessions.close();
-sessionLoop.close();
-load.close();
+        sessionLoop.close();
+        load.close();
     }
 }
