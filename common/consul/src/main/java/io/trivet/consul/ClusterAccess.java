@@ -11,7 +11,6 @@ import io.trivet.core.data.WriteReply;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.Item;
@@ -42,6 +41,7 @@ import java.util.Set;
  */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
+    private static final Action GET = new Action.Get();
     private static final ProblemException UNAVAILABLE = new ProblemException(
             ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
 
@@ -88,7 +88,7 @@ final class ClusterAccess {
     }
 
     Future<Optional<ListedKey>> read(Bytes key) {
-        return submit(GatewayRequest.of(key, new Action.Get())).map(result -> {
+        return submit(GatewayRequest.of(key, GET)).map(result -> {
             if (result instanceof GatewayResult.Found found) {
                 return found.row().flatMap(row -> ListedKey.of(key, row, true));
             }
@@ -102,11 +102,8 @@ final class ClusterAccess {
             return read(names.iterator().next())
                     .map(found -> hold(found.stream().toList()));
         }
-        return run(
-                        List.of(),
-                        names.stream()
-                                .map(key -> new Item(key, new Action.Get()))
-                                .toList())
+        List<Item> gets = names.stream().map(key -> new Item(key, GET)).toList();
+        return run(List.of(), gets)
                 .map(decided -> decided.reads().entrySet().stream()
                         .flatMap(row -> ListedKey.of(row.getKey(), row.getValue(), true).stream())
                         .toList())
@@ -128,41 +125,34 @@ final class ClusterAccess {
                 Bytes.EMPTY,
                 after -> page(span, after, values).map(page -> {
                     all.addAll(page.items());
-                    requireOneResponse(bytesOf(all));
+                    hold(all);
                     return page.next().map(more -> all.get(all.size() - 1).key());
                 }));
         return listed.map(all);
     }
 
-    private static long bytesOf(List<ListedKey> items) {
-        return items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum();
-    }
-
     private List<ListedKey> hold(List<ListedKey> items) {
-        reserve(bytesOf(items));
+        reserve(items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum());
         return items;
     }
 
-    void requireOneResponse(long bytes) {
+    /** Reserves the memory of a result. A repeated read reuses the memory of the earlier result. */
+    void reserve(long bytes) {
         if (bytes > keys.settings().sizes().batch()) {
             throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.");
-        }
-        reserve(bytes);
-    }
-
-    /** A repeated read replaces the earlier result, so it reuses that memory. */
-    private void reserve(long bytes) {
-        if (bytes > reservedBytes) {
+        } else if (bytes > reservedBytes) {
             ticket.reserveResponse(bytes - reservedBytes);
             reservedBytes = bytes;
         }
     }
 
-    Future<SitePlan> sitePlan() {
-        return new SiteRecords(this::submit)
-                .offer()
-                .map(offer -> offer.value().plan())
-                .recover(cause -> Future.failedFuture(UNAVAILABLE));
+    Future<Void> requireUnshared(Bytes key) {
+        return new SiteRecords(this::submit).offer().transform(offer -> {
+            if (offer.succeeded() && offer.result().value().plan().prefixOf(key).isPresent()) {
+                throw ConsulFields.invalid("A session belongs to one site. Lock a key that the sites do not share.");
+            }
+            return offer.succeeded() ? Future.succeededFuture() : Future.failedFuture(UNAVAILABLE);
+        });
     }
 
     /** Returns empty only if the condition has failed, so that the write can never take effect. */

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 
 /** Assembles the routes of {@code CONSUL_PORT} on one event loop, and answers the questions about this node. */
 public final class ConsulApi {
-    static final String RENEW = "/v1/session/renew/{name}";
     static final ProblemException NOT_READY =
             new ProblemException(ProblemType.UNAVAILABLE, "This node is not ready. Use another node.");
 
@@ -29,24 +28,21 @@ public final class ConsulApi {
     private static final int SMALL_BODY_BYTES = 1 << 10;
 
     /** Clients add these to any request. Go's client does so even with {@code wait}. */
-    private static final List<String> COMMON_PARAMETERS =
-            List.of("dc", "token", "stale", "consistent", "pretty", "wait");
+    private static final String[] COMMON_PARAMETERS = {"dc", "token", "stale", "consistent", "pretty", "wait"};
 
     private final HttpApi.Services services;
-    private final HostPort address;
     private final List<Route> routes = new ArrayList<>();
 
-    private ConsulApi(HttpApi.Services services, HostPort address) {
+    private ConsulApi(HttpApi.Services services) {
         this.services = services;
-        this.address = address;
     }
 
     /** Creates a server that is not listening yet. Other machines reach it at the address. */
     public static HttpServer createServer(HttpApi api, Optional<Https> https, HostPort address) {
-        return api.createServer(https, new ConsulDialect(), new ConsulApi(api.services(), address).routes());
+        return api.createServer(https, ConsulDialect.DIALECT, new ConsulApi(api.services()).routes(address));
     }
 
-    private List<Route> routes() {
+    private List<Route> routes(HostPort address) {
         HttpApiSettings.Sizes sizes = services.keys().settings().sizes();
         data(HttpMethod.GET, KEY, 0, new ReadEndpoint(services), "raw", "recurse", "keys", "separator", "index");
 
@@ -57,19 +53,19 @@ public final class ConsulApi {
 
         SessionEndpoints sessions = new SessionEndpoints(services);
         data(HttpMethod.PUT, "/v1/session/create", SMALL_BODY_BYTES, sessions::create);
-        data(HttpMethod.PUT, RENEW, SMALL_BODY_BYTES, sessions::renew);
+        data(HttpMethod.PUT, "/v1/session/renew/{name}", SMALL_BODY_BYTES, sessions::renew);
         data(HttpMethod.PUT, "/v1/session/destroy/{name}", SMALL_BODY_BYTES, sessions::destroy);
         data(HttpMethod.GET, "/v1/session/info/{name}", 0, sessions::info);
         data(HttpMethod.GET, "/v1/session/list", 0, sessions::list);
 
-        status("/v1/status/leader", Privilege.NONE, this::leader);
-        status("/v1/agent/self", Privilege.ROUTING, this::self);
+        status("/v1/status/leader", Privilege.NONE, () -> leader(address));
+        status("/v1/agent/self", Privilege.ROUTING, () -> self(address));
         return routes;
     }
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Route.Endpoint endpoint, String... own) {
         routes.add(Route.of(method, path, Route.Kind.DATA, Privilege.KEYS, checked(endpoint))
-                .withParameters(Stream.concat(COMMON_PARAMETERS.stream(), Stream.of(own))
+                .withParameters(Stream.concat(Stream.of(COMMON_PARAMETERS), Stream.of(own))
                         .toArray(String[]::new))
                 .withDisconnects(Route.Disconnects.NOTICED)
                 .withBodyLimit(maxBodyBytes));
@@ -78,7 +74,7 @@ public final class ConsulApi {
     private void status(String path, Privilege privilege, Supplier<Object> json) {
         Route.Endpoint endpoint = request -> Future.succeededFuture(ConsulDialect.json(200, json.get()));
         routes.add(Route.of(HttpMethod.GET, path, Route.Kind.STATUS, privilege, checked(endpoint))
-                .withParameters(COMMON_PARAMETERS.toArray(String[]::new)));
+                .withParameters(COMMON_PARAMETERS));
     }
 
     private Route.Endpoint checked(Route.Endpoint endpoint) {
@@ -93,14 +89,14 @@ public final class ConsulApi {
         };
     }
 
-    private String leader() {
+    private String leader(HostPort address) {
         if (!services.backend().telemetry().ready().isHealthy()) {
             throw NOT_READY;
         }
         return address.toString();
     }
 
-    private JsonObject self() {
+    private JsonObject self(HostPort address) {
         String name = services.backend().cluster().self().node().name();
         return new JsonObject()
                 .put("Config", JsonObject.of("Datacenter", DATACENTER, "NodeName", name))

@@ -7,8 +7,6 @@ import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.util.Base64;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,7 +30,7 @@ record ConsulEntry(
 
     private static final long MAX_18_DIGITS = 999_999_999_999_999_999L;
 
-/** Users can write any media type through the other APIs. Only this exact form has a meaning. */
+    /** Users can write any media type through the other APIs. Only this exact form has a meaning. */
     private static final Pattern TYPE = Pattern.compile(RequestFieldParser.OCTET_STREAM
             + "(?:;consul-flags=(?<flags>\\d{1,20}))?"
             + "(?:;consul-session=(?<session>[0-9a-f-]{36})(?<ephemeral>;consul-behavior=delete)?)?"
@@ -55,15 +53,11 @@ record ConsulEntry(
         if (!type.matches()) {
             return new ConsulEntry(stored.key(), value, 0, "", false, 0, index, index);
         }
-        return new ConsulEntry(
-                stored.key(),
-                value,
-                number(type.group("flags"), 0),
-                Objects.toString(type.group("session"), ""),
-                type.group("ephemeral") != null,
-                number(type.group("lock"), 0),
-                number(type.group("create"), index),
-                index);
+        long flags = number(type.group("flags"), 0);
+        long createIndex = number(type.group("create"), index);
+        String session = type.group("session") == null ? "" : type.group("session");
+        return new ConsulEntry(stored.key(), value, flags, "", false, 0, createIndex, index)
+                .withHolder(session, type.group("ephemeral") != null, number(type.group("lock"), 0));
     }
 
     private static long number(String digits, long absent) {
@@ -88,11 +82,8 @@ record ConsulEntry(
         return !session.isEmpty();
     }
 
-    /** Returns the key as it appears once its session has ended (S3). */
-    Optional<ConsulEntry> afterSession() {
-        return ephemeral
-                ? Optional.empty()
-                : Optional.of(withHolder("", false, lockIndex).withIndex(modifyIndex + 2));
+    ConsulEntry released() {
+        return withHolder("", false, lockIndex);
     }
 
     ConsulEntry withValue(Bytes newValue, long newFlags) {

@@ -1,6 +1,5 @@
 package io.trivet.consul;
 
-import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.KeySpan;
@@ -47,11 +46,9 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
     static ConsulQuery of(ApiRequest request) {
         QueryParameters query = request.query();
         if (query.has("keys")) {
-            Optional<String> separator = query.get("separator").filter(text -> !text.isEmpty());
-            return new ConsulQuery(
-                    Form.KEYS,
-                    ConsulFields.prefix(request),
-                    separator.map(RequestFieldParser::key).orElse(Bytes.EMPTY));
+            String text = query.get("separator").orElse("");
+            Bytes separator = text.isEmpty() ? Bytes.EMPTY : RequestFieldParser.key(text);
+            return new ConsulQuery(Form.KEYS, ConsulFields.prefix(request), separator);
         } else if (query.has("recurse")) {
             return new ConsulQuery(Form.RECURSE, ConsulFields.prefix(request), Bytes.EMPTY);
         }
@@ -82,16 +79,12 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
     }
 
     /** Removes some rows that already appear deleted. After a failure, a later read does it (S7). */
-    private static Future<Void> removeDeleted(List<ListedKey> items, SessionLookup sessions, ClusterAccess cluster) {
-        List<ListedKey> deleted = items.stream()
+    private static Future<?> removeDeleted(List<ListedKey> items, SessionLookup sessions, ClusterAccess cluster) {
+        var deletes = items.stream()
                 .filter(item -> sessions.visible(item).isEmpty() && sessions.lockDelayLeft(item) == 0)
                 .limit(MAX_REMOVED_KEYS)
-                .toList();
-        return FutureSequence.forEachConcurrently(
-                        deleted,
-                        item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag()))
-                                .mapEmpty())
-                .otherwiseEmpty();
+                .map(item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag())));
+        return Future.join(deletes.toList()).otherwiseEmpty();
     }
 
     private Result toResult(List<ListedKey> items, SessionLookup sessions) {

@@ -57,11 +57,11 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     /** A small number counts seconds, and a large number nanoseconds. */
     private static Duration lockDelay(ConsulFields given) {
         Optional<String> number = given.json("LockDelay").map(Bytes::text).filter(json -> json.matches("\\d+"));
-Optional<String> withUnit = number.map(digits -> digits + (digits.length() <= 3 ? "s" : "ns"));
-return ConsulFields.duration("LockDelay", withUnit.orElseGet(() -> given.text("LockDelay", "15s")));
-}
+        Optional<String> withUnit = number.map(digits -> digits + (digits.length() <= 3 ? "s" : "ns"));
+        return ConsulFields.duration("LockDelay", withUnit.orElseGet(() -> given.text("LockDelay", "15s")));
+    }
 
-static Bytes keyOf(String id) {
+    static Bytes keyOf(String id) {
         return ClusterAccess.recordKey("sessions/" + id);
     }
 
@@ -71,7 +71,7 @@ static Bytes keyOf(String id) {
     }
 
     /** Clients rely on a session that lasts twice its TTL (S1). */
-    static long recordTtlMillis(JsonObject fields) {
+    static long ttlMillis(JsonObject fields) {
         String text = fields.getString("TTL");
         long millis = text.isEmpty() ? 0 : ConsulFields.duration("TTL", text).toMillis();
         return millis == 0 ? Action.NO_TTL : 2 * millis + KEPT_MILLIS;

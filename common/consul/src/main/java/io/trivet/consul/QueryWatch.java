@@ -15,10 +15,8 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestMemory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -44,10 +42,12 @@ final class QueryWatch {
     private final HttpApi.Services services;
     private final Scheduler scheduler;
     private final ConsulQuery query;
+    private final Caller caller;
     private final Runnable onClose;
-private final long createdAt;
-    private final Map<Bytes, WatchHub.Subscription> subscriptions = new HashMap<>();
+    private final long createdAt;
+    private final WatchHub.Subscription keyChanges;
     private final Set<Waiter> waiters = new LinkedHashSet<>();
+    private Optional<WatchHub.Subscription> sessionEnds = Optional.empty();
     private Optional<Long> index = Optional.empty();
     private Optional<ConsulQuery.Result> kept = Optional.empty();
     private RequestMemory.Ticket keptMemory;
@@ -58,27 +58,27 @@ private final long createdAt;
     private boolean isBusy;
     private boolean isClosed;
 
-    QueryWatch(HttpApi.Services services, ConsulQuery query, Runnable onClose) {
+    QueryWatch(HttpApi.Services services, ConsulQuery query, Caller first, Runnable onClose) {
         this.services = services;
         this.scheduler = services.scheduler();
         this.createdAt = scheduler.nowMillis();
-this.query = query;
+        this.query = query;
+        this.caller = first.detached(); // The reads go on if this client leaves, or loses its permission.
         this.onClose = onClose;
         this.keptMemory = services.memory().newTicket();
-        watch(query.key(), change -> query.isPrefix() || change.key().equals(query.key()));
-        subscriptions.get(query.key()).whenCovered(query.key()).onSuccess(covered -> requestRead());
+        this.keyChanges =
+                watch(query.key(), change -> query.isPrefix() || change.key().equals(query.key()));
+        keyChanges.whenCovered(query.key()).onSuccess(covered -> requestRead());
     }
 
     private final class Waiter {
         final Promise<ConsulQuery.Result> answer = Promise.promise();
         final long earlierReads = startedReads;
-        final Caller caller;
         final long clientIndex;
         Optional<Long> first = Optional.empty();
         boolean isTimedOut;
 
-        Waiter(Caller caller, long clientIndex) {
-            this.caller = caller;
+        Waiter(long clientIndex) {
             this.clientIndex = clientIndex;
         }
 
@@ -100,7 +100,7 @@ this.query = query;
     }
 
     Future<ConsulQuery.Result> await(ApiRequest request, long clientIndex, long waitMillis) {
-        Waiter waiter = new Waiter(request.caller(), clientIndex);
+        Waiter waiter = new Waiter(clientIndex);
         linger.cancel();
         waiters.add(waiter);
         Scheduler.Cancellable timeout = scheduler.schedule(waitMillis, () -> {
@@ -112,7 +112,8 @@ this.query = query;
             timeout.cancel();
             waiters.remove(waiter);
             if (waiters.isEmpty()) {
-                linger = scheduler.schedule(Math.min(LINGER_MILLIS, scheduler.nowMillis() - createdAt), () -> close(CLIENT_LEFT));
+                linger = scheduler.schedule(
+                        Math.min(LINGER_MILLIS, scheduler.nowMillis() - createdAt), () -> close(CLIENT_LEFT));
             }
         });
         request.waiting().disconnected().orElseThrow().onSuccess(gone -> waiter.answer.tryFail(CLIENT_LEFT));
@@ -121,8 +122,7 @@ this.query = query;
         return answer;
     }
 
-    /** Throws a {@link ProblemException} if this node has too many watchers. */
-    private void watch(Bytes prefix, Predicate<Change> matters) {
+    private WatchHub.Subscription watch(Bytes prefix, Predicate<Change> matters) {
         WatchListener listener = event -> {
             if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
                 close(ConsulApi.NOT_READY);
@@ -132,13 +132,10 @@ this.query = query;
                 requestRead();
             }
         };
-        subscriptions.computeIfAbsent(
-                prefix,
-                first -> services.watches()
-                        .watchers()
-                        .watch(new WatchFilter(prefix, false, false), Optional.empty(), listener)
-                        .orElseThrow(() ->
-                                new ProblemException(ProblemType.UNAVAILABLE, "This node has reached MAX_WATCHERS.")));
+        return services.watches()
+                .watchers()
+                .watch(new WatchFilter(prefix, false, false), Optional.empty(), listener)
+                .orElseThrow(() -> new ProblemException(ProblemType.UNAVAILABLE, "This node is at MAX_WATCHERS."));
     }
 
     /** Without a kept result, such as during a read, any session may be a holder. */
@@ -161,9 +158,6 @@ this.query = query;
         startedReads++;
         index = Optional.empty();
         dropResult();
-
-        // The read must not fail for all waiters if this one leaves, or loses its permission.
-        Caller caller = waiters.iterator().next().caller.detached();
         long millis = services.keys().settings().timeouts().requestMillis();
         services.keys()
                 .calls()
@@ -180,8 +174,8 @@ this.query = query;
     private Void onResult(ConsulQuery.Result result) {
         if (isClosed) {
             return null;
-        } else if (!result.holders().isEmpty()) {
-            watch(ConsulSession.PREFIX, this::mayEndHolder);
+        } else if (sessionEnds.isEmpty() && !result.holders().isEmpty()) {
+            sessionEnds = Optional.of(watch(ConsulSession.PREFIX, this::mayEndHolder));
         }
         index = Optional.of(result.index());
         kept = Optional.of(result);
@@ -216,7 +210,8 @@ this.query = query;
         if (!isClosed) {
             isClosed = true;
             onClose.run();
-            subscriptions.values().forEach(WatchHub.Subscription::cancel);
+            keyChanges.cancel();
+            sessionEnds.ifPresent(WatchHub.Subscription::cancel);
             due.cancel();
             dropResult();
             List.copyOf(waiters).forEach(waiter -> waiter.answer.tryFail(reason));

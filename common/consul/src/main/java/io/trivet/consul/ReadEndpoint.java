@@ -40,9 +40,9 @@ final class ReadEndpoint implements Route.Endpoint {
         }
         request.caller().turn().leave();
         long waitMillis = wait.isZero() ? MAX_WAIT_MILLIS : Math.min(MAX_WAIT_MILLIS, wait.toMillis());
-        return watches.computeIfAbsent(query, first -> new QueryWatch(services, query, () -> watches.remove(query)))
-                .await(request, index, waitMillis)
-                .map(result -> query.toResponse(result, index));
+        QueryWatch watch = watches.computeIfAbsent(
+                query, first -> new QueryWatch(services, query, request.caller(), () -> watches.remove(query)));
+        return watch.await(request, index, waitMillis).map(result -> query.toResponse(result, index));
     }
 
     private static String orZero(ApiRequest request, String name) {

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Serves {@code /v1/session}. */
 record SessionEndpoints(HttpApi.Services services) {
+    private static final ProblemException GONE =
+            new ProblemException(ProblemType.NO_SUCH_LEASE, "The session has ended. Create a new session.");
+
     Future<ApiResponse> create(ApiRequest request) {
         ClusterAccess cluster = admit(request);
         String id = UUID.randomUUID().toString();
@@ -27,21 +30,15 @@ record SessionEndpoints(HttpApi.Services services) {
                 .put("ID", id)
                 .put("Node", services.backend().cluster().self().node().name())
                 .put(ConsulSession.OWNER, request.caller().user().name());
-        Action put =
-                new Action.Put(Bytes.utf8(fields.encode()), ApiResponse.JSON, ConsulSession.recordTtlMillis(fields));
+        Action put = new Action.Put(Bytes.utf8(fields.encode()), ApiResponse.JSON, ConsulSession.ttlMillis(fields));
         audit(request, id, put);
         return cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE)
                 .map(written -> ConsulDialect.json(200, JsonObject.of("ID", id)));
     }
 
     Future<ApiResponse> renew(ApiRequest request) {
-        return change(
-                        request,
-                        new Action.Touch(0),
-                        session -> new Action.Touch(ConsulSession.recordTtlMillis(session.fields())))
-                .map(renewed -> renewed.orElseThrow(() -> new ProblemException(
-                        ProblemType.NO_SUCH_LEASE, "The session has ended or never existed. Create a new session.")))
-                .map(session -> show(Stream.of(session)));
+        Function<ConsulSession, Action> touch = session -> new Action.Touch(ConsulSession.ttlMillis(session.fields()));
+        return change(request, new Action.Touch(0), touch).map(found -> show(Stream.of(found.orElseThrow(() -> GONE))));
     }
 
     Future<ApiResponse> destroy(ApiRequest request) {
@@ -92,9 +89,8 @@ record SessionEndpoints(HttpApi.Services services) {
     }
 
     private static void audit(ApiRequest request, String id, Action action) {
-        request.audit()
-                .ifPresent(audit -> audit.describeWrite(Bytes.utf8(id), action, Optional.empty())
-                        .beginChange());
+        request.audit().ifPresent(line -> line.describeWrite(Bytes.utf8(id), action, Optional.empty()));
+        request.audit().ifPresent(line -> line.beginChange());
     }
 
     private static ApiResponse show(Stream<ConsulSession> sessions) {

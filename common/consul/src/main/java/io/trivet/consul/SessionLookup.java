@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds out for one request which sessions are live, and how their keys therefore appear. */
 final class SessionLookup {
-    static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
-
+    private static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
     private static final int READS_AT_A_TIME = 64;
+    private static final int ID_CHARS = 36;
 
     private final ClusterAccess cluster;
     private final Map<Bytes, ConsulSession> sessions = new HashMap<>();
@@ -34,10 +35,9 @@ final class SessionLookup {
      */
     Future<List<ListedKey>> readWithHolders(Supplier<Future<List<ListedKey>>> read, List<String> named) {
         return read.get().compose(items -> {
-            List<Bytes> records = Stream.concat(
-                            named.stream(),
-                            items.stream().map(item -> ConsulEntry.of(item).session()))
-                    .filter(id -> !id.isEmpty())
+            Stream<String> holders = items.stream().map(ConsulEntry::of).map(ConsulEntry::session);
+            List<Bytes> records = Stream.concat(named.stream(), holders)
+                    .filter(id -> id.length() == ID_CHARS)
                     .distinct()
                     .map(ConsulSession::keyOf)
                     .filter(key -> !hasEnded(key))
@@ -62,12 +62,10 @@ final class SessionLookup {
         return cluster.page(RECORDS, Bytes.EMPTY, true).compose(page -> {
             TreeMap<Bytes, ListedKey> listed = new TreeMap<>();
             page.items().forEach(item -> listed.put(item.key(), item));
-            return FutureSequence.forEachInBatches(
-                    records,
-                    READS_AT_A_TIME,
-                    key -> page.next().isPresent() && listed.ceilingKey(key) == null
-                            ? load(key)
-                            : add(Optional.ofNullable(listed.get(key))));
+            Function<Bytes, Future<Void>> find = key -> page.next().isPresent() && listed.ceilingKey(key) == null
+                    ? load(key)
+                    : add(Optional.ofNullable(listed.get(key)));
+            return FutureSequence.forEachInBatches(records, READS_AT_A_TIME, find);
         });
     }
 
@@ -114,7 +112,12 @@ final class SessionLookup {
     /** All keys of a session appear free from the moment of its end, although their rows still name it (S3). */
     Optional<ConsulEntry> visible(ListedKey stored) {
         ConsulEntry entry = ConsulEntry.of(stored);
-        return entry.isHeld() && live(entry.session()).isEmpty() ? entry.afterSession() : Optional.of(entry);
+        if (!entry.isHeld() || live(entry.session()).isPresent()) {
+            return Optional.of(entry);
+        }
+        return entry.ephemeral()
+                ? Optional.empty()
+                : Optional.of(entry.released().withIndex(entry.modifyIndex() + 2));
     }
 
     long lockDelayLeft(ListedKey stored) {

@@ -1,11 +1,13 @@
 package io.trivet.consul;
 
 import io.trivet.auth.User;
+import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Precondition.Match.Tags;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.transaction.TransactionRequest.Item;
@@ -24,20 +26,18 @@ import java.util.stream.IntStream;
 
 /** Applies operations in memory to the keys that were read, and derives the writes and their conditions (K3). */
 final class WriteDraft {
-    /** Patroni looks for the first two words. */
-    static final String INVALID_SESSION =
-            "invalid session: it has ended or never existed. Nothing was changed. Create a new session.";
+    /** Clients look for the first words of this text, and of {@link #NOT_HELD}. */
+    static final String INVALID_SESSION = "invalid session. Nothing was changed. Create a new session.";
 
     private static final String OTHER_INDEX = "The key does not have this index.";
-    private static final String NOT_HELD = "The session does not hold the key.";
+    private static final String NOT_HELD = "failed session check: the session does not hold the key.";
 
     /** Marks a result that keeps the index 0, even if a later operation writes its key. */
     private static final long ABSENT = -1;
 
     /** Always holds. But a shared prefix without a home refuses it, and no write could be atomic there. */
-    private static final Precondition.Match NEEDS_HOME = new Precondition.Match.Tags(List.of(RowStamp.NONE));
+    private static final Precondition.Match NEEDS_HOME = new Tags(List.of(RowStamp.NONE));
 
-    private final List<ConsulOperation> operations;
     private final SessionLookup sessions;
     private final User user;
     private final Map<Bytes, ListedKey> stored = new HashMap<>();
@@ -49,25 +49,32 @@ final class WriteDraft {
     /** @param errors the reason for each failed operation, by its position. With any error, nothing was changed. */
     record Result(List<ConsulEntry> entries, Map<Integer, String> errors) {}
 
-    WriteDraft(List<ConsulOperation> operations, List<ListedKey> read, SessionLookup sessions, User user) {
-        this.operations = operations;
+    private WriteDraft(List<ConsulOperation> operations, List<ListedKey> read, SessionLookup sessions, User user) {
         this.sessions = sessions;
         this.user = user;
         for (ListedKey item : read) {
             stored.put(item.key(), item);
             sessions.visible(item).ifPresent(entry -> entries.put(item.key(), entry));
         }
-        forEachOperation(this::checkLockDelay);
+        forEachOperation(operations, this::checkLockDelay);
         if (errors.isEmpty()) {
-            forEachOperation(this::apply);
+            forEachOperation(operations, this::apply);
         }
     }
 
-    static Set<Bytes> keysToRead(List<ConsulOperation> operations) {
+    /** Starts again only if a key or a session has changed since the read. Nothing was written then. */
+    static Future<Result> run(List<ConsulOperation> operations, ClusterAccess cluster, User user) {
+        List<ConsulOperation> locks =
+                operations.stream().filter(ConsulOperation::isLock).toList();
+        List<String> lockers = locks.stream().map(ConsulOperation::session).toList();
         Set<Bytes> keys = new HashSet<>();
         operations.forEach(operation -> keys.add(operation.key()));
-        operations.stream().filter(ConsulOperation::isLock).forEach(lock -> keys.add(delayKey(lock.key())));
-        return keys;
+        locks.forEach(lock -> keys.add(delayKey(lock.key())));
+        SessionLookup sessions = new SessionLookup(cluster);
+        return FutureSequence.forEachConcurrently(locks, lock -> cluster.requireUnshared(lock.key()))
+                .compose(allowed -> sessions.readWithHolders(() -> cluster.readAll(keys), lockers))
+                .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
+                .compose(result -> result.map(Future::succeededFuture).orElseGet(() -> run(operations, cluster, user)));
     }
 
     private static Bytes delayKey(Bytes key) {
@@ -75,7 +82,7 @@ final class WriteDraft {
     }
 
     /** @param step returns the reason if the operation fails */
-    private void forEachOperation(Function<ConsulOperation, Optional<String>> step) {
+    private void forEachOperation(List<ConsulOperation> operations, Function<ConsulOperation, Optional<String>> step) {
         IntStream.range(0, operations.size())
                 .forEach(i -> step.apply(operations.get(i)).ifPresent(reason -> errors.put(i, reason)));
     }
@@ -92,7 +99,7 @@ final class WriteDraft {
 
     private Optional<String> apply(ConsulOperation operation) {
         sessions.live(operation.session()).ifPresent(session -> session.requireUsableBy(user));
-boolean exists = entries.containsKey(operation.key());
+        boolean exists = entries.containsKey(operation.key());
         ConsulEntry entry = entries.getOrDefault(operation.key(), ConsulEntry.empty(operation.key()));
         boolean hasIndex = operation.index() != ConsulEntry.PENDING && operation.index() == entry.modifyIndex();
         boolean hasSession = exists && entry.session().equals(operation.session());
@@ -101,15 +108,13 @@ boolean exists = entries.containsKey(operation.key());
             case SET -> set(next);
             case CAS -> hasIndex || !exists && operation.index() == 0 ? set(next) : Optional.of(OTHER_INDEX);
             case LOCK -> lock(next, operation.session());
-            case UNLOCK -> hasSession && entry.isHeld() ? put(next.withHolder("", false, next.lockIndex())) : Optional.of(NOT_HELD);
+            case UNLOCK -> hasSession && entry.isHeld() ? put(next.released()) : Optional.of(NOT_HELD);
             case DELETE -> delete(entry.key());
             case DELETE_CAS -> hasIndex || !exists ? delete(entry.key()) : Optional.of(OTHER_INDEX);
             case GET -> exists ? report(entry) : Optional.of("The key does not exist.");
             case GET_OR_EMPTY -> report(exists ? entry : entry.withIndex(ABSENT));
             case CHECK_INDEX -> hasIndex ? reportWithoutValue(entry) : Optional.of(OTHER_INDEX);
-            // Vault gives up its leadership after these words.
-            case CHECK_SESSION ->
-                hasSession ? reportWithoutValue(entry) : Optional.of("failed session check. " + NOT_HELD);
+            case CHECK_SESSION -> hasSession ? reportWithoutValue(entry) : Optional.of(NOT_HELD);
             case CHECK_NOT_EXISTS -> exists ? Optional.of("The key exists.") : Optional.empty();
         };
     }
@@ -122,9 +127,7 @@ boolean exists = entries.containsKey(operation.key());
         Optional<ConsulSession> session = sessions.live(id);
         if (session.isEmpty()) {
             return Optional.of(INVALID_SESSION);
-        }
-        
-        if (next.isHeld() && !next.session().equals(id)) {
+        } else if (next.isHeld() && !next.session().equals(id)) {
             return Optional.of("Another session holds the key.");
         }
         return put(next.withHolder(id, session.get().deletesKeys(), next.lockIndex() + (next.isHeld() ? 0 : 1)));
@@ -143,9 +146,7 @@ boolean exists = entries.containsKey(operation.key());
 
     private Optional<String> delete(Bytes key) {
         entries.remove(key);
-        if (stored.containsKey(key)) {
-            changed.add(key);
-        }
+        changed.add(key);
         return Optional.empty();
     }
 
@@ -158,17 +159,16 @@ boolean exists = entries.containsKey(operation.key());
         return Optional.empty();
     }
 
-    /** Returns empty if a key or a session has changed since the read. Nothing was written then. */
-    Future<Optional<Result>> commit(ClusterAccess cluster) {
+    private Future<Optional<Result>> commit(ClusterAccess cluster, Set<Bytes> keys) {
         // Several operations may get the same large value.
-        cluster.requireOneResponse(
+        cluster.reserve(
                 results.stream().mapToLong(entry -> entry.value().length()).sum());
         changed.removeIf(key -> !stored.containsKey(key) && !entries.containsKey(key));
         if (changed.isEmpty() || !errors.isEmpty()) {
             return Future.succeededFuture(Optional.of(toResult(Map.of())));
         }
         Map<Bytes, Precondition> conditions = new HashMap<>();
-        keysToRead(operations).forEach(key -> conditions.put(key, unchanged(key)));
+        keys.forEach(key -> conditions.put(key, unchanged(key)));
         // A session that was live during the read must be live at the commit (S5).
         sessions.allLive().forEach(session -> conditions.put(session.stored().key(), session.whileLive()));
         List<Item> writes = new ArrayList<>();
@@ -185,12 +185,10 @@ boolean exists = entries.containsKey(operation.key());
     }
 
     private Precondition unchanged(Bytes key) {
-        return stored.containsKey(key)
-                ? new Precondition(
-                        new Precondition.Match.Tags(List.of(stored.get(key).etag())),
-                        NEEDS_HOME,
-                        Precondition.ANY_VERSION)
-                : Precondition.ifAbsent();
+        if (!stored.containsKey(key)) {
+            return Precondition.ifAbsent();
+        }
+        return new Precondition(new Tags(List.of(stored.get(key).etag())), NEEDS_HOME, Precondition.ANY_VERSION);
     }
 
     private Result toResult(Map<Bytes, WriteReply> replies) {

@@ -24,12 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Serves {@code PUT} and {@code DELETE} of keys, and {@code /v1/txn}. */
 final class WriteEndpoints {
-    private static final Map<String, Verb> PUT_VERBS =
-            Map.of("cas", Verb.CAS, "acquire", Verb.LOCK, "release", Verb.UNLOCK);
+    private static final List<String> MODES = List.of("cas", "acquire", "release", "recurse");
 
     private final HttpApi.Services services;
 
@@ -41,29 +39,26 @@ final class WriteEndpoints {
     }
 
     Future<ApiResponse> put(ApiRequest request) {
-        return write(request, mode(request).map(PUT_VERBS::get).orElse(Verb.SET));
+        return write(request, Verb.SET, Verb.CAS);
     }
 
     Future<ApiResponse> delete(ApiRequest request) {
-        return switch (mode(request).orElse("")) {
-            case "recurse" -> deleteTree(request);
-            case "cas" -> write(request, Verb.DELETE_CAS);
-            default -> write(request, Verb.DELETE);
-        };
+        return write(request, Verb.DELETE, Verb.DELETE_CAS);
     }
 
-    private static Optional<String> mode(ApiRequest request) {
-        return Stream.of("cas", "acquire", "release", "recurse")
-                .filter(request.query()::has)
-                .reduce((first, second) -> {
-                    throw ConsulFields.invalid("Send either '" + first + "' or '" + second + "'.");
-                });
-    }
-
-    private Future<ApiResponse> write(ApiRequest request, Verb verb) {
+    private Future<ApiResponse> write(ApiRequest request, Verb plain, Verb cas) {
         QueryParameters query = request.query();
+        List<String> modes = MODES.stream().filter(query::has).toList();
+        if (modes.size() > 1) {
+            throw ConsulFields.invalid("Send only one of " + modes + ".");
+        } else if (query.get("release").equals(Optional.of(""))) {
+            throw ConsulFields.invalid("'release' needs the ID of a session.");
+        } else if (query.has("recurse")) {
+            return deleteTree(request);
+        }
+        Map<String, Verb> verbs = Map.of("cas", cas, "acquire", Verb.LOCK, "release", Verb.UNLOCK);
         ConsulOperation operation = new ConsulOperation(
-                verb,
+                modes.isEmpty() ? plain : verbs.get(modes.get(0)),
                 RequestFieldParser.keyFromPath(request.pathVariable()),
                 Bytes.of(request.body()),
                 ConsulFields.unsigned("flags", query.get("flags").orElse("0")),
@@ -99,7 +94,7 @@ final class WriteEndpoints {
     Future<ApiResponse> transaction(ApiRequest request) {
         ClusterAccess cluster = new ClusterAccess(services, request);
         int maxValueBytes = services.keys().settings().sizes().value();
-        request.ticket().reserve(request.body().length); // The decoded values are a second copy.
+        request.ticket().count(request.body().length); // The decoded values are a second copy.
         return services.parser()
                 .parse(request.body(), body -> ConsulOperation.parseAll(body, maxValueBytes))
                 .compose(operations -> operations.isEmpty()
@@ -123,31 +118,16 @@ final class WriteEndpoints {
         operations.forEach(operation -> caller.require(operation.key(), operation.action()));
         List<RequestAudit> lines =
                 request.audit().map(audit -> beginAudit(audit, operations)).orElse(List.of());
-        Supplier<Future<WriteDraft.Result>> work = () -> services.keys()
-                .calls()
-                .withOperations(
-                        caller, operations.size(), cluster.millisLeft(), () -> attempt(request, cluster, operations));
         Optional<Bytes> firstKey = operations.stream()
                 .filter(ConsulOperation::isWrite)
                 .map(ConsulOperation::key)
                 .min(Bytes::compareTo);
-        return refuseSharedLocks(cluster, operations)
-                .compose(allowed -> firstKey.map(key -> afterOtherWriters(key, caller, work))
-                        .orElseGet(work))
+        Supplier<Future<WriteDraft.Result>> attempts = () -> WriteDraft.run(operations, cluster, caller.user());
+        Supplier<Future<WriteDraft.Result>> work =
+                () -> services.keys().calls().withOperations(caller, operations.size(), cluster.millisLeft(), attempts);
+        return firstKey.map(key -> afterOtherWriters(key, caller, work))
+                .orElseGet(work)
                 .andThen(result -> lines.forEach(line -> finishAudit(line, result)));
-    }
-
-    private static Future<Void> refuseSharedLocks(ClusterAccess cluster, List<ConsulOperation> operations) {
-        if (operations.stream().noneMatch(ConsulOperation::isLock)) {
-            return Future.succeededFuture();
-        }
-        return cluster.sitePlan().map(plan -> {
-            if (operations.stream()
-                    .anyMatch(each -> each.isLock() && plan.prefixOf(each.key()).isPresent())) {
-                throw ConsulFields.invalid("A session belongs to one site. Lock a key that the sites do not share.");
-            }
-            return null;
-        });
     }
 
     /** Of all attempts that run together on one key, only one could succeed. So they take turns (K6). */
@@ -164,22 +144,6 @@ final class WriteEndpoints {
                 services.scheduler().runAtEndOfTurn(finished::complete);
             }
         });
-    }
-
-    private Future<WriteDraft.Result> attempt(
-            ApiRequest request, ClusterAccess cluster, List<ConsulOperation> operations) {
-        List<String> lockers = operations.stream()
-                .filter(ConsulOperation::isLock)
-                .map(ConsulOperation::session)
-                .filter(id -> RequestFieldParser.uuid(id).isPresent())
-                .toList();
-        SessionLookup sessions = new SessionLookup(cluster);
-        return sessions.readWithHolders(() -> cluster.readAll(WriteDraft.keysToRead(operations)), lockers)
-                .compose(read -> new WriteDraft(
-                                operations, read, sessions, request.caller().user())
-                        .commit(cluster))
-                .compose(result ->
-                        result.map(Future::succeededFuture).orElseGet(() -> attempt(request, cluster, operations)));
     }
 
     private static List<RequestAudit> beginAudit(RequestAudit request, List<ConsulOperation> operations) {

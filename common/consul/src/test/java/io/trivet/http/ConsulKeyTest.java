@@ -39,7 +39,10 @@ final class ConsulKeyTest extends ConsulFixture {
 
     @Test
     void aWriteThatLosesARaceKeepsTheNewHolder() {
-        interrupt(() -> send("PUT", "kv/k", "v"), operation -> !operation.isRead(), () -> hold("k", "release", 0))
+        interrupt(() -> send("PUT", "kv/k", "v"), operation -> !operation.isRead(), () -> {
+                    port = listen(Optional.empty());
+                    hold("k", "release", 0);
+                })
                 .hasBody("true");
         assertTrue(entry("k").containsKey("Session"));
         get("kv/k?raw").hasBody("v");

@@ -41,6 +41,7 @@ final class ConsulSecurityTest extends ConsulFixture {
         get("kv/own-k", "Accept: */*").is(403);
         put("kv/own-k", "v", CLIENT).hasBody("true");
         get("kv/own-?recurse&token=reader").is(200);
+        get("kv/own-k?token=%0D%0A%C4%8A").is(403);
         get("kv/own?keys", CLIENT).is(403);
         get("kv/own-k?index=2", WRITER).is(403);
         put("kv/x", "v", CLIENT).is(403);
@@ -135,7 +136,8 @@ final class ConsulSecurityTest extends ConsulFixture {
         destroy(id);
         auditor.log().close(Duration.ofMinutes(1));
 
-        String log = Files.readString(directory.resolve("audit")).replace(id, "ID");
+        String log = Files.readString(directory.resolve("audit")).replace(id, "ID")
+                + Files.readString(directory.resolve("audit.anonymous"));
         assertFalse(log.contains("SECRET"), log);
         assertEquals(
                 List.of(
@@ -144,8 +146,8 @@ final class ConsulSecurityTest extends ConsulFixture {
                         "put k 412",
                         "put a 200",
                         "delete b 200",
-                        "- k 401",
-                        "delete ID 200"),
+                        "delete ID 200",
+                        "- k 401"),
                 log.lines()
                         .map(JsonObject::new)
                         .filter(line -> line.containsKey("status"))

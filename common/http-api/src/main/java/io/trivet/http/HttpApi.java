@@ -102,8 +102,7 @@ public final class HttpApi {
         ApiRouter router = new ApiRouter(dispatcher, dialect);
         served.forEach(router::add);
         return createServer(router)
-                .connectionHandler(
-                        connection -> connections.accept(connection, https).ifPresent(this::keepWhileReady));
+                .connectionHandler(opened -> connections.accept(opened, https).ifPresent(this::keepWhileReady));
     }
 
     private HttpServer createServer(ApiRouter router) {

@@ -8,9 +8,9 @@ import io.trivet.auth.Privilege;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.connection.ClientConnection;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -42,8 +42,8 @@ final class CallerVerifier {
     }
 
     /** Fails with a {@link ProblemException}. The future is already complete, unless a token verifier needs time. */
-    Future<Caller> identify(List<String> authorization, HttpConnection connection, Privilege privilege) {
-        Credentials credentials = reader.read(authorization, connection);
+    Future<Caller> identify(MultiMap headers, HttpConnection connection, Privilege privilege) {
+        Credentials credentials = reader.read(headers, connection);
         Caller.Origin origin = new Caller.Origin(ClientConnection.of(connection)::isOpen, this::recheck);
         return authenticate(credentials).map(identity -> new Caller(credentials, identity, privilege, origin));
     }

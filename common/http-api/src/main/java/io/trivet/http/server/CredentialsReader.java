@@ -2,7 +2,9 @@ package io.trivet.http.server;
 
 import io.trivet.auth.Credentials;
 import io.trivet.http.backend.HttpApiSettings;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -28,7 +30,7 @@ final class CredentialsReader {
     }
 
     /** Throws a {@link ProblemException} if the request lacks a certificate that this node requires. */
-    Credentials read(List<String> headers, HttpConnection connection) {
+    Credentials read(MultiMap requestHeaders, HttpConnection connection) {
         if (certificateRequired && !hasValidCertificate(connection)) {
             throw new ProblemException(
                             ProblemType.UNAUTHENTICATED,
@@ -36,6 +38,7 @@ final class CredentialsReader {
                                     + " Connect again with one, such as: curl --cert tls.crt --key tls.key")
                     .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
         }
+        List<String> headers = requestHeaders.getAll(HttpHeaders.AUTHORIZATION);
         if (headers.isEmpty()) {
             return connection.isSsl() ? readCertificate(connection) : NONE;
         }

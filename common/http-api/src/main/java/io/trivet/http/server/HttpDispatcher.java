@@ -55,19 +55,20 @@ public final class HttpDispatcher {
     }
 
     /** Calls the endpoint for a request that has passed all checks. A request for keys waits for its turn first. */
-    Future<ApiResponse> serve(Dialect dialect, Route route, ApiRequest request) {
+    Future<ApiResponse> serve(Route route, ApiRequest request) {
         Future<ApiResponse> response = route.kind() == Route.Kind.DATA
-                ? serveInTurn(dialect, route, request)
+                ? serveInTurn(route, request)
                 : route.endpoint().serve(request);
         return response.map(served -> requireKeyCheck(route, request, served));
     }
 
-    private Future<ApiResponse> serveInTurn(Dialect dialect, Route route, ApiRequest request) {
+    private Future<ApiResponse> serveInTurn(Route route, ApiRequest request) {
         // The endpoint rejects such a batch if it has other operations than a few renewals.
         boolean renewsKeys = request.headers().contains(RENEWAL_HEADER)
                 && route.path().toString().equals("/v1/batch")
                 && request.body().length <= MAX_RENEWAL_BYTES;
-        Work.Kind kind = dialect.isRenewal(route, request) ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
+        boolean renews = request.isAboutLease() || route.path().toString().endsWith("/renew/{name}");
+        Work.Kind kind = renews ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
         return queue.run(
                 request.caller(),
                 new Work(renewsKeys ? Work.Kind.RENEWAL_BATCH : kind, 1, 0, request.body().length),

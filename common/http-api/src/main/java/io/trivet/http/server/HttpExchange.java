@@ -67,7 +67,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     abstract void send(ApiResponse response, Ticket held);
 
     final void serve(Route route, RequestTarget target) {
-        routeLabel = dialect.label(route);
+        routeLabel = dialect.labelPrefix() + route.path().toString();
         String variable = route.path().variableOf(target.path());
         audit.ifPresent(entry -> entry.setRoute(route, variable, target.query()));
         admit(route.privilege(), target, () -> readAndServe(route, variable, target));
@@ -111,7 +111,9 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     }
 
     private Future<Caller> identify(Privilege privilege, RequestTarget target) {
-        Future<Caller> identified = server.callers.identify(dialect.authorization(headers, target), http, privilege);
+        Optional<String> otherToken = dialect.token().apply(headers, target);
+        otherToken.ifPresent(token -> headers.set(HttpHeaders.AUTHORIZATION, "Bearer " + token));
+        Future<Caller> identified = server.callers.identify(headers, http, privilege);
         if (identified.isComplete()) {
             return identified;
         }
@@ -145,7 +147,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         query.allowOnly(route.parameters());
         BodyFraming framing = BodyFraming.of(version, headers);
         framing.check(headers, route.maxBodyBytes());
-        boolean isLongPoll = dialect.isLongPoll(route, query);
+        boolean isLongPoll = query.has(dialect.longPollParameter());
         if (isLongPoll) {
             routeLabel += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
         }
@@ -159,9 +161,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                                     0, Optional.of(disconnected()), () -> unlessRevoked(Future.succeededFuture()))
                             : ApiRequest.Waiting.JUST_STARTED;
                     Future<ApiResponse> response = server.serve(
-                            dialect,
-                            route,
-                            new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
+                            route, new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
                     // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })
@@ -205,7 +205,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
 
     final void fail(Throwable failure) {
         audit.ifPresent(entry -> entry.fail(failure));
-        send(dialect.toResponse(toProblem(failure)), ticket);
+        send(dialect.errorResponse().apply(toProblem(failure)), ticket);
     }
 
     private ProblemException toProblem(Throwable failure) {

@@ -68,10 +68,6 @@ public record Route(
         return kind == Kind.DATA || privilege == Privilege.KEYS;
     }
 
-    boolean isLongPoll(QueryParameters query) {
-        return disconnects != Disconnects.IGNORED && query.has(WAIT);
-    }
-
     /** Decides without decoding the query, in which an escape may hide the parameter. */
     boolean mayNoticeDisconnect(String rawQuery) {
         return disconnects == Disconnects.NOTICED

@@ -110,7 +110,7 @@ final class ConsulOracleIT {
         } finally {
             threads.shutdownNow();
         }
-        progress.log("Equal answers by status: %s.", statuses);
+        progress.log("Answers by status: %s.", statuses);
         assertTrue(differences.isEmpty(), String.join("\n", differences));
     }
 
@@ -122,7 +122,8 @@ final class ConsulOracleIT {
             OracleRequests.Call call = requests.next();
             String expected = oracle.send(call);
             String actual = trivet.send(call);
-            if (!expected.equals(actual)) {
+            boolean excused = call.isMalformed() && expected.startsWith("500") && actual.startsWith("400");
+            if (!expected.equals(actual) && !excused) {
                 return Optional.of("Request %d: %s%n  Consul: %s from %s%n  Trivet: %s from %s"
                         .formatted(
                                 i,
@@ -132,7 +133,7 @@ final class ConsulOracleIT {
                                 actual,
                                 trivet.lastBody()));
             }
-            statuses.merge(actual.substring(0, 3), 1, Integer::sum);
+            statuses.merge(excused ? "400 for 500" : actual.substring(0, 3), 1, Integer::sum);
         }
         return Optional.empty();
     }

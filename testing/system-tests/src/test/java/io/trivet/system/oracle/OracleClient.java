@@ -95,6 +95,7 @@ final class OracleClient {
         Map<String, Object> fields = new TreeMap<>();
         object.forEach(field -> fields.put(field.getKey(), describe(field.getValue(), call)));
         fields.keySet().removeAll(List.of("What", "Node", "CreateIndex", "ModifyIndex"));
+        fields.keySet().removeAll(List.of("Index", "KnownLeader", "LastContact", "ConsistencyLevel"));
         String key = object.getString("Key");
         // A key that a transaction creates and deletes gets no index in Trivet.
         if (key != null && !call.body().matches(".*\"delete(-cas)?\", \"Key\": \"" + Pattern.quote(key) + "\".*")) {

@@ -27,7 +27,11 @@ final class OracleRequests {
     private final String prefix;
     private int sessions;
 
-    record Call(String method, String target, String body) {}
+    record Call(String method, String target, String body, boolean isMalformed) {
+        Call(String method, String target, String body) {
+            this(method, target, body, false);
+        }
+    }
 
     OracleRequests(long seed, String prefix) {
         this.random = new Random(seed);
@@ -84,7 +88,7 @@ final class OracleRequests {
 
     private Call badCall(String path) {
         String number = oneOf("x", "-1", "1.5", "18446744073709551616");
-        return oneOf(
+        Call bad = oneOf(
                 new Call(oneOf("GET", "PUT", "DELETE"), "kv/", ""),
                 new Call("POST", oneOf(path, "txn", "session/create"), ""),
                 new Call("GET", path + oneOf("?index=" + number, "?index=2&wait=soon"), ""),
@@ -113,6 +117,7 @@ final class OracleRequests {
                                 "{\"TTL\": \"soon\"}",
                                 "{\"TTL\": \"1h\", \"Behavior\": \"x\"}",
                                 "{\"TTL\": \"1h\", \"LockDelay\": \"x\"}")));
+        return new Call(bad.method, bad.target, bad.body, true);
     }
 
     private String key() {
