@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Fakes all workers with one in-memory map. Tests control how they respond. */
 final class InMemoryWorkers implements WorkerClient {
@@ -55,6 +56,9 @@ final class InMemoryWorkers implements WorkerClient {
     volatile Behavior behavior = Behavior.HEALTHY;
     volatile Optional<Bytes> silentAbout = Optional.empty();
     volatile BiConsumer<Bytes, Row> onChange = (key, row) -> {};
+    /** Delays each operation until its future completes. */
+    volatile Function<Operation, Future<?>> gate = operation -> Future.succeededFuture();
+
     private final ClusterMap map;
     private final AtomicLong steps = new AtomicLong();
 
@@ -78,6 +82,10 @@ final class InMemoryWorkers implements WorkerClient {
 
     @Override
     public Future<OperationResponse> send(int worker, OperationRequest send) {
+        return gate.apply(send.operation()).compose(open -> sendNow(send));
+    }
+
+    private Future<OperationResponse> sendNow(OperationRequest send) {
         sends.incrementAndGet();
         boolean silent = silentAbout.filter(send.operation().key()::equals).isPresent();
         return switch (silent ? Behavior.SILENT : behavior) {

@@ -67,7 +67,8 @@ public final class HttpDispatcher {
         boolean renewsKeys = request.headers().contains(RENEWAL_HEADER)
                 && route.path().toString().equals("/v1/batch")
                 && request.body().length <= MAX_RENEWAL_BYTES;
-        Work.Kind kind = request.isAboutLease() ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
+        boolean renews = request.isAboutLease() || route.path().toString().endsWith("/renew/{name}");
+        Work.Kind kind = renews ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
         return queue.run(
                 request.caller(),
                 new Work(renewsKeys ? Work.Kind.RENEWAL_BATCH : kind, 1, 0, request.body().length),

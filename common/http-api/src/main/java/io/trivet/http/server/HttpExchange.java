@@ -26,6 +26,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     final HttpConnection http;
     final ClientConnection connection;
 
+    private final Dialect dialect;
     private final HttpMethod method;
     private final HttpVersion version;
     private final MultiMap headers;
@@ -35,8 +36,15 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
 
-    HttpExchange(HttpDispatcher server, HttpConnection http, HttpMethod method, HttpVersion version, MultiMap headers) {
+    HttpExchange(
+            HttpDispatcher server,
+            Dialect dialect,
+            HttpConnection http,
+            HttpMethod method,
+            HttpVersion version,
+            MultiMap headers) {
         this.server = server;
+        this.dialect = dialect;
         this.http = http;
         this.connection = ClientConnection.of(http);
         this.method = method;
@@ -59,7 +67,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     abstract void send(ApiResponse response, Ticket held);
 
     final void serve(Route route, RequestTarget target) {
-        routeLabel = route.path().toString();
+        routeLabel = dialect.labelPrefix() + route.path().toString();
         String variable = route.path().variableOf(target.path());
         audit.ifPresent(entry -> entry.setRoute(route, variable, target.query()));
         admit(route.privilege(), target, () -> readAndServe(route, variable, target));
@@ -95,14 +103,16 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
             if (privilege == Privilege.NONE) {
                 next.run();
             } else {
-                identify(privilege).onComplete(identified -> authorize(identified, next), this::fail);
+                identify(privilege, target).onComplete(identified -> authorize(identified, next), this::fail);
             }
         } catch (RuntimeException failure) {
             fail(failure);
         }
     }
 
-    private Future<Caller> identify(Privilege privilege) {
+    private Future<Caller> identify(Privilege privilege, RequestTarget target) {
+        Optional<String> otherToken = dialect.token().apply(headers, target);
+        otherToken.ifPresent(token -> headers.set(HttpHeaders.AUTHORIZATION, "Bearer " + token));
         Future<Caller> identified = server.callers.identify(headers, http, privilege);
         if (identified.isComplete()) {
             return identified;
@@ -137,7 +147,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         query.allowOnly(route.parameters());
         BodyFraming framing = BodyFraming.of(version, headers);
         framing.check(headers, route.maxBodyBytes());
-        boolean isLongPoll = route.isLongPoll(query);
+        boolean isLongPoll = query.has(dialect.longPollParameter());
         if (isLongPoll) {
             routeLabel += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
         }
@@ -195,20 +205,19 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
 
     final void fail(Throwable failure) {
         audit.ifPresent(entry -> entry.fail(failure));
-        send(errorResponse(failure), ticket);
+        send(dialect.errorResponse().apply(toProblem(failure)), ticket);
     }
 
-    private ApiResponse errorResponse(Throwable failure) {
+    private ProblemException toProblem(Throwable failure) {
         if (failure instanceof ProblemException problem) {
-            return problem.toResponse();
+            return problem;
         }
         LOG.atError().setCause(failure).addKeyValue("route", routeLabel).log("A request failed with an internal error");
         return new ProblemException(
-                        ProblemType.INTERNAL_ERROR,
-                        "The request failed with an internal error; see this node's log."
-                                + " A write may or may not have been applied."
-                                + " Read the data to check, or retry with the same Idempotency-Key.")
-                .toResponse();
+                ProblemType.INTERNAL_ERROR,
+                "The request failed with an internal error; see this node's log."
+                        + " A write may or may not have been applied."
+                        + " Read the data to check, or retry with the same Idempotency-Key.");
     }
 
     final void onSent(int status) {
