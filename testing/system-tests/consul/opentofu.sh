@@ -6,6 +6,7 @@ tofu_at() {
 }
 
 use_prefix tofu/ CONSUL_HTTP_TOKEN
+unset "${!TF_@}"
 from_page backend.tf
 cat >main.tf <<'END'
 # In the default workspace, the first apply runs until you delete the file "applying".
@@ -46,4 +47,4 @@ prints $'  default\n* large' tofu_at 2 workspace list
 tofu_at 2 workspace select default >>tofu.out
 prints second tofu_at 1 output -raw text
 tofu_at 2 workspace delete -force large >>tofu.out
-prints '["tofu/shop"]' request 1 GET 'kv/tofu/?keys'
+prints '* default' tofu_at 1 workspace list
