@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: [prose site style, quick, slow, other-slow, simulation, second-jdk, postgres-14]
+        steps: [prose site style, quick, slow, other-slow, consul other-consul, simulation, second-jdk, postgres-14]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -34,6 +34,8 @@ jobs:
       # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
       - if: contains(matrix.steps, 'slow')
         run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer
+      - if: contains(matrix.steps, 'consul')
+        run: sudo apt-get update && sudo apt-get install -y haproxy patroni postgresql python3-consul
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
