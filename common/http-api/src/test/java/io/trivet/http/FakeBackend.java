@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
+    final AtomicInteger pages = new AtomicInteger();
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
     volatile String readinessCheck = "map";
@@ -46,6 +48,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Future<Page> page(Query query) {
+        pages.incrementAndGet();
         failure.ifPresent(thrown -> {
             throw thrown;
         });
