@@ -26,16 +26,17 @@ install -D -t src/main/java/example "$tests/spring/GreetingApplication.java"
 "$root/mvnw" -B -q package
 use_prefix config/ SPRING_CLOUD_CONSUL_CONFIG_ACLTOKEN
 from_page application.properties
-put 1 config/application/greeting default
 # Spring ignores a change that leaves a prefix empty.
 put 1 config/shop/colour green
 start shop java -jar target/shop-1.jar --server.address=127.0.0.1 --server.port="$free_port" \
   --management.endpoint.health.show-components=always --logging.level.org.springframework.cloud.consul.config=trace
 expected=()
-loads default
+loads null
 curl -sS -m 30 "http://127.0.0.1:$free_port/actuator/health" | prints UP jq -r .components.consul.status
 
 section 'each change causes one refresh'
+put 2 config/application/greeting default
+loads default
 put 1 config/shop/greeting hello
 loads hello
 put 2 config/shop/greeting hi
@@ -44,5 +45,3 @@ native_put 1 config/shop/greeting welcome
 loads welcome
 delete 2 config/shop/greeting
 loads default
-put 1 config/application/greeting goodbye
-loads goodbye
