@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import java.util.function.Consumer;
 import io.trivet.api.ClusterStatus;
 import io.trivet.local.tools.UserError;
 import java.util.List;
@@ -13,24 +14,36 @@ final class AddWorkerCommands {
 
     abstract static class StartsWorkers extends LocalCommand {
 
-        final void start(LocalCluster cluster, List<NodeSpec> workers) {
+        private LocalCluster cluster;
+        List<NodeSpec> started;
+
+        final void start(LocalCluster changed, List<NodeSpec> workers) {
+            cluster = changed;
+            started = workers;
             terminal.print("Starting:");
-            List<ManagedProcess> processes =
-                    workers.stream().map(NodeSpec::name).map(cluster::process).toList();
+            runStep(context.starter(cluster)::startInParallel);
+        }
+
+        /** Call this method without the lock, because the user may have to start other workers for a quorum. */
+        final void awaitReady() {
+            runStep(context.starter(cluster)::awaitReady);
+        }
+
+        private void runStep(Consumer<List<ManagedProcess>> step) {
             try {
-                context.starter(cluster).startAndAwaitReady(processes);
+                step.accept(started.stream().map(NodeSpec::name).map(cluster::process).toList());
             } catch (RuntimeException e) {
-                terminal.printError(describeUnfinishedStart(cluster, workers));
+                terminal.printError(describeUnfinishedStart());
                 throw e;
             }
         }
 
-        private String describeUnfinishedStart(LocalCluster cluster, List<NodeSpec> workers) {
-            List<NodeSpec> exited = workers.stream()
+        private String describeUnfinishedStart() {
+            List<NodeSpec> exited = started.stream()
                     .filter(worker -> !cluster.process(worker.name()).isRunning())
                     .toList();
             if (exited.isEmpty()) {
-                return "Still starting in the background: " + NodeSpec.joinNames(workers, ", ")
+                return "Still starting in the background: " + NodeSpec.joinNames(started, ", ")
                         + ". Check the progress with " + context.hint("status") + ".";
             }
             String names = NodeSpec.joinNames(exited, " ");
@@ -60,6 +73,13 @@ final class AddWorkerCommands {
             }
             warnOfIgnoredSettings();
             directory.withLock(this::add);
+            awaitReady();
+            terminal.println("Added " + NodeSpec.joinNames(started, ", ")
+                    + ". The cluster is rebalancing its data; check the progress with " + context.hint("status") + ".");
+            ClusterSpec spec = directory.readSpec();
+            if (spec.withRaisedReplicas().replicas() > spec.replicas()) {
+                suggestControllerRestart(spec.withRaisedReplicas());
+            }
             return 0;
         }
 
@@ -78,11 +98,6 @@ final class AddWorkerCommands {
             context.cluster(spec).security().prepareCertificates(added);
             directory.writeSpec(spec);
             start(context.cluster(spec), added);
-            terminal.println("Added " + NodeSpec.joinNames(added, ", ")
-                    + ". The cluster is rebalancing its data; check the progress with " + context.hint("status") + ".");
-            if (spec.withRaisedReplicas().replicas() > spec.replicas()) {
-                suggestControllerRestart(spec.withRaisedReplicas());
-            }
         }
 
         /** The restart is left to the user, because it interrupts the controllers' clients. */
@@ -124,6 +139,7 @@ final class AddWorkerCommands {
                 ClusterStatus overview = client.overview();
                 awaitSafeToDelete(worker.name(), overview, client);
                 directory.withLock(() -> restartEmpty(worker));
+                awaitReady();
                 if (!background) {
                     int oldNumber = overview.worker(worker.name())
                             .map(old -> old.storage().number())

@@ -67,9 +67,8 @@ final class ClusterStarter {
         }
     }
 
-    void startAndAwaitReady(List<ManagedProcess> processes) {
+    void startInParallel(List<ManagedProcess> processes) {
         endLineOnFailure(() -> LocalCluster.runInParallel(startTasks(processes)));
-        awaitReady(processes);
     }
 
     /** Ends the states in which a running process never becomes ready: it is paused, or it has left the cluster. */

@@ -81,7 +81,8 @@ final class DisposableCluster implements AutoCloseable {
 
     private void startAll() {
         try {
-            starter().startAndAwaitReady(List.copyOf(nodes));
+            starter().startInParallel(List.copyOf(nodes));
+            starter().awaitReady(List.copyOf(nodes));
             requests.awaitHealthy();
         } catch (UserError e) {
             // The log files are about to be deleted. The message already has the log of a node that has exited.
