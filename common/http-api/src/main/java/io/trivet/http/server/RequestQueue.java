@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import java.util.EnumMap;
 import io.trivet.core.Scheduler;
 import io.trivet.core.StartLoop;
 import io.trivet.core.data.KeyState;
@@ -63,6 +64,8 @@ public final class RequestQueue {
             new TreeSet<>(Comparator.<Flow>comparingDouble(flow -> flow.served).thenComparingLong(flow -> flow.number));
     private final Set<Turn> counted = new LinkedHashSet<>();
     private final StartLoop loop = new StartLoop();
+    private final Map<Work.Kind, Integer> freeReservedPlaces = new EnumMap<>(
+            Map.of(Work.Kind.RENEWAL, RESERVED_FOR_RENEWALS, Work.Kind.RENEWAL_BATCH, RESERVED_FOR_BATCHES));
 
     /** The weight that the last started flow had been served. A flow that was idle continues from here. */
     private double baseline;
@@ -74,8 +77,6 @@ public final class RequestQueue {
     private int countedOperations;
     private int waiting;
     private int running;
-    private int renewals;
-    private int renewalBatches;
     private boolean wakeScheduled;
 
     /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
@@ -227,13 +228,10 @@ public final class RequestQueue {
     /** Fails with a {@link ProblemException} if the work is refused. It has not started then. */
     public <T> Future<T> run(Caller caller, Work work, long timeoutMillis, Function<Turn, Future<T>> call) {
         Turn turn = new Turn(caller, work, timeoutMillis);
-        if (work.kind == Work.Kind.RENEWAL && renewals < RESERVED_FOR_RENEWALS) {
-            renewals++;
-            return Future.succeededFuture(turn).compose(call).andThen(done -> renewals--);
-        }
-        if (work.kind == Work.Kind.RENEWAL_BATCH && renewalBatches < RESERVED_FOR_BATCHES) {
-            renewalBatches++;
-            return Future.succeededFuture(turn).compose(call).andThen(done -> renewalBatches--);
+        if (freeReservedPlaces.getOrDefault(work.kind, 0) > 0) {
+            freeReservedPlaces.merge(work.kind, -1, Integer::sum);
+            Future<T> result = Future.succeededFuture(turn).compose(call);
+            return result.andThen(done -> freeReservedPlaces.merge(work.kind, 1, Integer::sum));
         }
         return waiting == 0 && hasRoom() ? start(turn, call) : enqueue(turn).compose(now -> start(turn, call));
     }
