@@ -59,7 +59,8 @@ final class LaneConnector {
 
     Future<Connected> connect() {
         return open(OldSessionTerminator.commitLabel(lane), CommitPipeline.MAX_IN_FLIGHT)
-                .compose(this::connect)
+                .compose(commits -> PostgresServerCheck.requireSafe(commits, context.settings().database())
+                        .compose(checked -> connect(commits, checked.locked())))
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .recover(cause -> {
                     aborted = true;
@@ -68,9 +69,8 @@ final class LaneConnector {
                 });
     }
 
-    private Future<Connected> connect(PgConnection commits) {
-        return PostgresServerCheck.requireSafe(commits, context.settings().database())
-                .compose(checked -> LineageQuery.requireSameDatabase(commits, known))
+    private Future<Connected> connect(PgConnection commits, boolean locked) {
+        return LineageQuery.requireSameDatabase(commits, known)
                 .compose(own -> PromotedDatabaseCheck.require(
                         commits, context.settings().database()))
                 .compose(own -> OldSessionTerminator.terminateSessions(commits, OldSessionTerminator.lanePrefix(lane)))
@@ -78,8 +78,7 @@ final class LaneConnector {
                 .compose(checked -> Fence.raise(commits, lane))
                 .compose(fence -> LineageQuery.requireSameDatabase(commits, known)
                         .compose(own -> new LogTable(lane, commits::preparedQuery).recover(fence.commitCount()))
-                        .compose(recovered -> PostgresServerCheck.isLocked(commits))
-                        .compose(locked -> prepare(commits, fence, locked)));
+                        .compose(recovered -> prepare(commits, fence, locked)));
     }
 
     private Future<Connected> prepare(PgConnection commits, Fence fence, boolean locked) {

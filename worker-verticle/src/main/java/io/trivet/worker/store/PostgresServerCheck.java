@@ -45,15 +45,19 @@ final class PostgresServerCheck {
             insert into room select repeat('x', 8000) from generate_series(1, 256);
             rollback""";
 
+    /**
+     * @param unsafeSettings the settings that were tolerated
+     * @param locked whether this check keeps all other processes away from the server (F11)
+     */
+    record Passed(List<String> unsafeSettings, boolean locked) {}
+
     private PostgresServerCheck() {}
 
     /**
      * Fails if another node has locked the server, or if the server can lose commits and that is not allowed. Also
      * pins the session's {@code synchronous_commit}, because the server's configuration may change later.
-     *
-     * @return the unsafe settings that were tolerated
      */
-    static Future<List<String>> requireSafe(PgConnection connection, StoreSettings.Database database) {
+    static Future<Passed> requireSafe(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(READ_SETTINGS)
                 .execute()
@@ -61,7 +65,7 @@ final class PostgresServerCheck {
                 .map(found -> evaluate(found.iterator().next(), database));
     }
 
-    private static List<String> evaluate(Row settings, StoreSettings.Database database) {
+    private static Passed evaluate(Row settings, StoreSettings.Database database) {
         int major = settings.getInteger("version") / PER_MAJOR;
         if (major < OLDEST) {
             throw new StoreException(
@@ -87,15 +91,7 @@ final class PostgresServerCheck {
                             + ". Fix the server's configuration or, for tests only,"
                             + " set POSTGRES_ALLOW_DATA_LOSS=true.");
         }
-        return unsafeSettings;
-    }
-
-    /** Whether {@link #requireSafe} keeps all other processes away from this server (F11). */
-    static Future<Boolean> isLocked(PgConnection connection) {
-        return connection
-                .query(READ_SETTINGS)
-                .execute()
-                .map(found -> found.iterator().next().getBoolean("locked"));
+        return new Passed(unsafeSettings, settings.getBoolean("locked"));
     }
 
     static boolean isTested(Row settings) {

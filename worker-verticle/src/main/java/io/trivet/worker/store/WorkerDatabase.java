@@ -67,7 +67,7 @@ public final class WorkerDatabase {
         WorkerStartupTransaction startup = new WorkerStartupTransaction(connection, lanes);
         StoreSettings.Database settings = context.settings().database();
         return PostgresServerCheck.requireSafe(connection, settings)
-                .onSuccess(WorkerDatabase::warn)
+                .onSuccess(checked -> warn(checked.unsafeSettings()))
                 .compose(checked -> PostgresServerCheck.warnWithoutChecksums(connection))
                 .compose(checked -> DatabaseSchema.createSchemaIfMissing(connection, settings.schema()))
                 .compose(created -> OldSessionTerminator.seizeLock(connection))
