@@ -50,8 +50,11 @@ final class ListKeysCommand extends ClientCommand {
 
     @Override
     int run() {
-        if (limit < 1 || snapshot && limit != Long.MAX_VALUE) {
-            throw CliFailure.usage("--limit must be at least 1, and cannot be combined with --snapshot.");
+        if (limit < 1) {
+            throw CliFailure.usage("--limit must be at least 1.");
+        }
+        if (snapshot && limit != Long.MAX_VALUE) {
+            throw CliFailure.usage("--snapshot lists all keys, so it takes no --limit. Use --start and --end.");
         }
         if (exact && (values || shared.json() || streams.outputIsTerminal())) {
             throw CliFailure.usage("--null needs a pipe or a file, and cannot be combined with --values or JSON.");

@@ -1749,7 +1749,7 @@ components:
     Min:
       name: min
       in: query
-      description: An increment that would lower the counter below this number gets 409
+      description: An increment that would lower the counter below this number gets 409. It must not be above `max`.
       schema: { type: integer, format: int64 }
     Max:
       name: max
@@ -1776,7 +1776,7 @@ components:
     Start:
       name: start
       in: query
-      description: Only this whole key and those above it. In a deletion, it must start with the prefix.
+      description: Only this whole key and those above it. It must not be above `end`. In a deletion, it must start with the prefix.
       schema: { type: string, minLength: 1 }
     End:
       name: end

@@ -116,6 +116,16 @@ class CounterAndTtlTest {
     }
 
     @Test
+    void aMinimumAboveTheMaximumIsRejected() {
+        String body = "{'operations':[{'op':'increment','key':'n','min':2,'max':1}]}".replace('\'', '"');
+
+        SERVER.post("/v1/kv/n?increment=1&min=2&max=1").problem(400, "malformed-parameter");
+        SERVER.call("POST", "/v1/txn", body).is(400);
+        SERVER.call("POST", "/v1/batch", body).is(400);
+        SERVER.post("/v1/kv/n?increment=1&min=1&max=1").is(201);
+    }
+
+    @Test
     void noLeaderGetsAMinimumBeforeTheUpgradeIsFinalized() {
         SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
         String body = "{'operations':[{'op':'increment','key':'n','min':0}]}".replace('\'', '"');

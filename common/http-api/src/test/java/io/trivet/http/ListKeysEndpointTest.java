@@ -148,12 +148,19 @@ class ListKeysEndpointTest {
         assertEquals(
                 10_000, walk("/v1/kv?consistency=snapshot&prefix=a", "keys").size());
         SERVER.get("/v1/kv?consistency=snapshot").problem(413, "content-too-large");
-        SERVER.get("/v1/kv?consistency=snapshot&limit=1").problem(400, "unknown-parameter");
-    }
+        }
 
     @Test
     void anEmptyBoundDeletesNothing() {
-        SERVER.delete("/v1/kv?prefix=k&end=").problem(400, "malformed-key");
+        SERVER.delete("/v1/kv?prefix=k&end=").problem(400, "malformed-parameter");
+    }
+
+    @Test
+    void boundsMayBeEqualButNotSwapped() {
+        SERVER.get("/v1/kv?start=k1&end=k1").is(200);
+        SERVER.get("/v1/kv?start=k2&end=k1&reverse=true").problem(400, "malformed-parameter");
+        SERVER.get("/v1/count?start=k2&end=k1").problem(400, "malformed-parameter");
+        SERVER.delete("/v1/kv?prefix=k&start=k2&end=k1").problem(400, "malformed-parameter");
     }
 
     @Test
@@ -211,6 +218,10 @@ class ListKeysEndpointTest {
                 "values=yes",
                 "reverse=yes",
                 "consistency=local",
+"consistency=snapshot&limit=1",
+"consistency=snapshot&after=AWE",
+"consistency=snapshot&conflicts=true",
+"delimiter=",
                 "conflicts=true&delimiter=/",
                 "after=k100",
                 "after=",

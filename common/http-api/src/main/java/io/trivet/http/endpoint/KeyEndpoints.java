@@ -35,9 +35,6 @@ import java.util.function.Function;
 /** Reads, writes and lists keys at {@code /v1/kv}, where values are raw bytes. */
 public final class KeyEndpoints {
     private static final int MAX_LIST_KEYS = 1_000;
-    private static final Set<String> SNAPSHOT_PARAMETERS =
-            Set.of("prefix", "start", "end", "reverse", "delimiter", "values", "consistency", "timeout");
-
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
     private static final Set<String> TOUCH_PARAMETERS = Set.of(TOUCH, "ttl", "timeout");
@@ -155,7 +152,10 @@ public final class KeyEndpoints {
         boolean onlyConflicts = ListParameters.flag(request.query(), "conflicts");
         String consistency = request.query().get("consistency").orElse("linearizable");
         if (consistency.equals("snapshot")) {
-            request.query().allowOnly(SNAPSHOT_PARAMETERS);
+            if (onlyConflicts || request.query().has("limit") || request.query().has("after")) {
+                throw malformed("A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
+                        + " Select fewer keys with 'prefix', 'start' and 'end'.");
+            }
             return service.snapshot(request.caller(), span, asked.values(), service.timeoutMillis(request))
                     .map(items -> toResponse(items, Optional.empty(), asked.values()));
         } else if (!consistency.equals("linearizable")) {

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -32,12 +31,22 @@ public record ListParameters(Bytes after, int limit, boolean values) {
     }
 
     public static KeySpan span(QueryParameters query) {
-        // An unset variable in a script must not widen a deletion, so a bound must be a key.
-        Function<String, Bytes> key =
-                name -> query.get(name).map(RequestFieldParser::key).orElse(Bytes.EMPTY);
+        Bytes start = keyPart(query, "start");
+        Bytes end = keyPart(query, "end");
+        if (!end.isEmpty() && start.compareTo(end) > 0) {
+            throw malformed("'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
+        }
         Bytes prefix = Bytes.utf8(query.get("prefix").orElse(""));
-        boolean reverse = flag(query, "reverse");
-        return new KeySpan(prefix, key.apply("start"), key.apply("end"), reverse, key.apply("delimiter"), Bytes.EMPTY);
+        return new KeySpan(prefix, start, end, flag(query, "reverse"), keyPart(query, "delimiter"), Bytes.EMPTY);
+    }
+
+    /** Rejects an empty text, because an unset variable in a script must not widen a deletion. */
+    private static Bytes keyPart(QueryParameters query, String name) {
+        Bytes bytes = Bytes.utf8(query.get(name).orElse(""));
+        if (query.has(name) && (bytes.isEmpty() || bytes.length() > RequestFieldParser.MAX_KEY_BYTES)) {
+            throw malformed("'" + name + "' must have 1 to " + RequestFieldParser.MAX_KEY_BYTES + " bytes.");
+        }
+        return bytes;
     }
 
     public static String encodeToken(Bytes lastKey) {

@@ -80,6 +80,9 @@ public final class RequestFieldParser {
 
     public static Action increment(
             Optional<Long> by, Optional<Long> ttlMillis, Optional<Long> max, Optional<Long> min) {
+        if (min.isPresent() && max.isPresent() && min.get() > max.get()) {
+            throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'min' must not be above 'max'.");
+        }
         return new Action.Increment(
                 by.orElse(1L),
                 ttlMillis.orElse(Action.NO_TTL),
