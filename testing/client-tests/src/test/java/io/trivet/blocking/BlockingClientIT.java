@@ -196,6 +196,20 @@ class BlockingClientIT {
     }
 
     @Test
+    void anUpdateCutsOffNoFraction(TrivetClient client) {
+        trivet.put("n", "1.9");
+        trivet.put("nested", "{\"a\": [1, 2.5]}");
+
+        assertThrows(IllegalArgumentException.class, () -> trivet.update("n", Long.class, old -> 2L));
+        assertThrows(IllegalArgumentException.class, client.update("n", Long.class, old -> 2L)::await);
+        assertThrows(IllegalArgumentException.class, () -> trivet.update("nested", new JsonType<Map<String, List<Long>>>() {}, old -> null));
+
+        trivet.update("nested", Object.class, old -> null);
+        assertEquals(19.0, trivet.update("n", Double.class, old -> old.orElseThrow() * 10));
+        assertEquals(20L, trivet.update("n", Long.class, old -> old.orElseThrow() + 1));
+    }
+
+    @Test
     void concurrentUpdatesOfTheVertxClientLoseNothing(TrivetClient client) {
         Future.all(Stream.generate(() -> client.update("n", Long.class, n -> n.orElse(0L) + 1))
                         .limit(12)

@@ -1,5 +1,9 @@
 package io.trivet.client.impl;
 
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.DecodeException;
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
 import io.trivet.api.WriteOptions;
@@ -18,7 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reads, changes and writes keys. The blocking client repeats {@link #write} itself, on its caller's thread. */
+/** Reads, changes and writes keys. The blocking client repeats {@link #write} itself, outside its event loop. */
 public record KeyUpdate<T>(
         Set<String> keys,
         Function<KeyValue, T> decoder,
@@ -54,6 +58,7 @@ public record KeyUpdate<T>(
             values.put(key, decoder.apply(entry));
             // The stored bytes may have another layout, or fields that the type lacks.
             before.put(key, encoder.apply(key, values.get(key)));
+            requireExact(entry, before.get(key));
         });
         change.accept(values);
         OptionsCheck.require(keys.containsAll(values.keySet()), "keys", "lacks a key that the function has added");
@@ -72,6 +77,31 @@ public record KeyUpdate<T>(
             }
             return Future.failedFuture(failure);
         });
+    }
+
+    /** Codecs read 1.9 as the whole number 1. The application owns its codec, so this method checks the result. */
+    private static void requireExact(KeyValue entry, byte[] converted) {
+        String subject = "The value of '" + entry.key() + "'";
+        try {
+            if (losesFraction(Json.decodeValue(entry.text()), Json.decodeValue(Buffer.buffer(converted)))) {
+                throw new IllegalArgumentException(subject + " has a fraction where your type has a whole number."
+                        + " Nothing was changed. Use a type such as Double.");
+            }
+        } catch (DecodeException failure) {
+            throw new IllegalArgumentException(subject + " is not JSON. Nothing was changed.", failure);
+        }
+    }
+
+    private static boolean losesFraction(Object stored, Object converted) {
+        if (stored instanceof JsonObject from && converted instanceof JsonObject to) {
+            return from.fieldNames().stream().anyMatch(name -> losesFraction(from.getValue(name), to.getValue(name)));
+        }
+        if (stored instanceof JsonArray from && converted instanceof JsonArray to && !to.isEmpty()) {
+            // A set may have changed the order.
+            return from.stream().anyMatch(item -> to.stream().allMatch(other -> losesFraction(item, other)));
+        }
+        boolean hasFraction = stored instanceof Number number && number.doubleValue() % 1 != 0;
+        return hasFraction && (converted instanceof Integer || converted instanceof Long);
     }
 
     /** A put clears the expiry. A TTL from the client's clock would move the expiry further with each update. */
