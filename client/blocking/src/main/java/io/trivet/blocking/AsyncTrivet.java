@@ -1,5 +1,10 @@
 package io.trivet.blocking;
 
+import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.concurrent.Executor;
+import java.util.List;
+import io.trivet.client.impl.KeyUpdate;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -126,11 +131,62 @@ public final class AsyncTrivet {
 
     /** Reads a JSON value as an object. The result is empty if the key does not exist. */
     public <T> CompletableFuture<Optional<T>> getJson(String key, Class<T> type) {
-        CompletableFuture<Optional<KeyValue>> read = get(key);
-        CompletableFuture<Optional<T>> parsed =
-                read.thenApply(found -> found.map(entry -> calls.parse(entry, new JsonType<>(type))));
-        parsed.whenComplete((value, failure) -> read.cancel(false));
-        return parsed;
+        return map(get(key), found -> found.map(entry -> calls.parse(entry, new JsonType<>(type))));
+    }
+
+    /** Creates a key as {@link Trivet#putOwned} does. Cancelling the future deletes the key again. */
+    public CompletableFuture<Lease> putOwned(String key, String value, Duration lease) {
+        BlockingRuntime runtime = calls.runtime();
+        var creation = runtime.client().putOwned(key, value, lease).map(owned -> new Lease(runtime, key, owned));
+        Runnable cancel = () -> creation.onSuccess(Lease::releaseAsync);
+        return runtime.track("put-owned", key, creation, cancel).toFuture();
+    }
+
+    /** Updates a value as {@link Trivet#update(String, Class, Function)} does. The function may block. */
+    public <T> CompletableFuture<T> update(String key, Class<T> type, Function<Optional<T>, T> change) {
+        return update(key, new JsonType<>(type), change);
+    }
+
+    /** Updates a value of a generic type. */
+    public <T> CompletableFuture<T> update(String key, JsonType<T> type, Function<Optional<T>, T> change) {
+        return map(updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)), values -> values.get(key));
+    }
+
+    /** Updates up to 128 keys at one moment. The function changes a map of those that exist. */
+    public <T> CompletableFuture<Map<String, T>> updateAll(
+            Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change) {
+        return updateAll(keys, new JsonType<>(type), change);
+    }
+
+    /** Updates several values of a generic type. */
+    public <T> CompletableFuture<Map<String, T>> updateAll(
+            Collection<String> keys, JsonType<T> type, Consumer<Map<String, T>> change) {
+        CompletableFuture<Map<String, T>> result = new CompletableFuture<>();
+        attempt(calls.newUpdate(keys, type, change), result);
+        return result;
+    }
+
+    private <T> void attempt(KeyUpdate<T> update, CompletableFuture<Map<String, T>> result) {
+        Executor callbacks = calls.runtime()::runCallback;
+        cancelWith(result, getAll(update.keys()))
+                .thenComposeAsync(read -> cancelWith(result, calls.write(update, read).toFuture()), callbacks)
+                .thenAccept(values -> values.ifPresentOrElse(result::complete, () -> attempt(update, result)))
+                .exceptionally(wrapped -> {
+                    result.completeExceptionally(wrapped.getCause());
+                    return null;
+                });
+    }
+
+    private static <T, R> CompletableFuture<R> map(CompletableFuture<T> call, Function<T, R> mapper) {
+        CompletableFuture<R> result = call.thenApply(mapper);
+        cancelWith(result, call);
+        return result;
+    }
+
+    /** Returns the step, which ends as soon as the application has given up the result. */
+    private static <T> CompletableFuture<T> cancelWith(CompletableFuture<?> result, CompletableFuture<T> step) {
+        result.whenComplete((value, failure) -> step.cancel(false));
+        return step;
     }
 
     /** Returns one page of the keys that start with the prefix, in byte order. */

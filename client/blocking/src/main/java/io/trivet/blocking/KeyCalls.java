@@ -1,5 +1,8 @@
 package io.trivet.blocking;
 
+import java.util.function.Consumer;
+import java.util.Set;
+import io.trivet.client.impl.KeyUpdate;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -69,6 +72,14 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
             throw new IllegalArgumentException(
                     "The value of " + subject + " is not JSON for " + as.type.getTypeName() + ".", failure);
         }
+    }
+
+    <T> KeyUpdate<T> newUpdate(Collection<String> keys, JsonType<T> type, Consumer<Map<String, T>> change) {
+        return new KeyUpdate<>(Set.copyOf(keys), entry -> parse(entry, type), this::encode, change, System.nanoTime());
+    }
+
+    <T> PendingCall<Optional<Map<String, T>>> write(KeyUpdate<T> update, Map<String, KeyValue> read) {
+        return runtime.start("update", "", client -> update.write(client, read));
     }
 
     PendingCall<Boolean> delete(String key, WriteOptions options) {

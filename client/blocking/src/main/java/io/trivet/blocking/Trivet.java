@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -207,14 +206,10 @@ public final class Trivet implements AutoCloseable {
 
     /** Updates several values of a generic type. */
     public <T> Map<String, T> updateAll(Collection<String> keys, JsonType<T> type, Consumer<Map<String, T>> change) {
-        long now = System.nanoTime();
-        KeyUpdate<T> update =
-                new KeyUpdate<>(Set.copyOf(keys), entry -> parseJson(entry, type), calls::encode, change, now);
+        KeyUpdate<T> update = calls.newUpdate(keys, type, change);
         Optional<Map<String, T>> values;
         do {
-            Map<String, KeyValue> read = getAll(keys);
-            values = runtime.start("update", "", client -> update.write(client, read))
-                    .await();
+            values = calls.write(update, getAll(keys)).await();
         } while (values.isEmpty());
         return values.get();
     }

@@ -1,5 +1,6 @@
 package io.trivet.blocking;
 
+import io.trivet.client.Lease;
 import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -216,6 +217,29 @@ class BlockingClientIT {
                         .toList())
                 .await();
         assertEquals(Optional.of(12L), trivet.getJson("n", Long.class));
+    }
+
+    @Test
+    void anAsyncUpdateRetriesAndReportsItsFailure() {
+        CompletableFuture<Long> sum = trivet.async().update("n", Long.class, old -> {
+            if (old.isEmpty()) {
+                trivet.put("n", "10");
+            }
+            return old.orElse(0L) + 1;
+        });
+        assertEquals(11L, sum.join());
+
+        CompletableFuture<?> failed = trivet.async().updateAll(List.of("n"), Long.class, all -> all.put("other", 1L));
+        assertEquals(IllegalArgumentException.class, failed.handle((value, failure) -> failure.getClass()).join());
+    }
+
+    @Test
+    void anAsyncOwnedKeyEndsWithItsLease() {
+        Lease lease = trivet.async().putOwned("web/1", "up", MINUTE).join();
+        assertEquals("up", trivet.get("web/1").orElseThrow().text());
+
+        lease.releaseAsync().join();
+        assertEquals(Optional.empty(), trivet.get("web/1"));
     }
 
     @Test
