@@ -1,5 +1,7 @@
 package io.trivet.cli;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
@@ -42,7 +44,7 @@ class ExportCommand extends ClientCommand {
         try {
             return readEntries(new ListOptions().setSnapshot(true));
         } catch (TrivetException failure) {
-            if (!Set.of(400, 409, 413).contains(failure.status())) {
+            if (!ListOptions.isSnapshotRefusal(failure)) {
                 throw failure;
             }
             streams.tell("The cluster has refused a snapshot, so the export may show half a transaction.");
@@ -127,7 +129,10 @@ class ExportCommand extends ClientCommand {
             try {
                 return new JsonArray(Buffer.buffer(streams.input().readNBytes(3 * MAX_CHARACTERS)));
             } catch (IOException | DecodeException failure) {
-                throw CliFailure.usage("The input is not a whole export. Nothing was changed. " + failure.getMessage());
+                Matcher line = Pattern.compile("(?s).*line: (\\d+)").matcher(String.valueOf(failure.getMessage()));
+                String where = line.lookingAt() ? " Check line " + line.group(1) + "." : "";
+                throw CliFailure.usage("The input is not a complete JSON array, as 'trivet export' prints it."
+                        + " Nothing was changed." + where);
             }
         }
 

@@ -1,5 +1,6 @@
 package io.trivet.api;
 
+import java.util.List;
 import java.time.Duration;
 
 /** The options of a list. */
@@ -124,6 +125,12 @@ public final class ListOptions {
     public ListOptions setSnapshot(boolean snapshot) {
         this.snapshot = snapshot;
         return this;
+    }
+
+    /** Returns whether a plain list can replace a failed snapshot: the keys are too many, or the cluster is too old. */
+    public static boolean isSnapshotRefusal(TrivetException failure) {
+        List<String> refusals = List.of("content-too-large", "upgrade-not-finalized", "unknown-parameter");
+        return refusals.contains(failure.type());
     }
 
     /** Returns the timeout, or null for the client's timeout. */

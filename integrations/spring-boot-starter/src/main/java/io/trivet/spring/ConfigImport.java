@@ -93,8 +93,7 @@ final class ConfigImport
         try {
             return read.apply(true);
         } catch (TrivetException failure) {
-            List<String> refusals = List.of("unknown-parameter", "upgrade-not-finalized", "content-too-large");
-            if (!refusals.contains(failure.type()) && !(atStart && failure.status() == 503)) {
+            if (!ListOptions.isSnapshotRefusal(failure) && !(atStart && failure.status() == 503)) {
                 throw failure;
             }
             log.warn("The properties of one transaction may arrive separately. " + failure.getMessage());
