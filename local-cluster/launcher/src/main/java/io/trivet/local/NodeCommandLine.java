@@ -1,7 +1,6 @@
 package io.trivet.local;
 
 import io.trivet.server.NodeMain;
-import io.trivet.settings.SettingType;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
@@ -52,7 +51,7 @@ record NodeCommandLine(
         command.add("-Dtrivet.node=" + settingsFile);
         // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
         archive.ifPresent(file -> command.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off")));
-        command.addAll(memoryOptions(settings));
+        command.add(HEAP);
         command.addAll(jvmOptions());
         command.addAll(List.of("-cp", classPath, NodeMain.class.getName()));
         if (node.role() != NodeSpec.Role.BOTH) {
@@ -60,16 +59,6 @@ record NodeCommandLine(
         }
         command.addAll(List.of("--config=" + settingsFile, "--event-loops=" + eventLoops(settings)));
         return command;
-    }
-
-    private static List<String> memoryOptions(JsonObject settings) {
-        try {
-            long bytes = SettingType.SIZE.parse(settings.getString("MEMORY", ""));
-            return List.of("-Xmx" + Math.min(bytes * 40 / 100, 1 << 30), "-XX:MaxDirectMemorySize=" + bytes);
-        } catch (IllegalArgumentException unsetOrInvalid) {
-            // The node reports an invalid value.
-            return List.of(HEAP);
-        }
     }
 
     private static List<String> jvmOptions() throws IOException {
