@@ -49,11 +49,21 @@ record WorkerMemory(Optional<Long> total, long heap, long direct, boolean ownPos
         return Math.min(Math.min(wanted, allowedByJava), Math.max(MIN_CACHE_BYTES, room));
     }
 
+    String describe(long cacheBytes) {
+        String limit = total.map(bytes -> (bytes >> 20) + " MiB").orElse("no limit");
+        long postgres = postgresBytes(total.orElse(0L));
+        return "Memory: " + limit + ". The heap gets " + (heap >> 20) + " MiB, the key cache " + (cacheBytes >> 20)
+                + " MiB" + (postgres > 0 ? ", PostgreSQL " + (postgres >> 20) + " MiB." : ".");
+    }
+
     private long unassigned(long totalBytes) {
         long networkBuffers = heap / 2;
-        // PostgreSQL's buffers take a quarter, and its processes the rest of this third.
-        long postgres = ownPostgres ? totalBytes / 3 : 0;
-        return totalBytes - heap - networkBuffers - JVM_BYTES - postgres;
+        return totalBytes - heap - networkBuffers - JVM_BYTES - postgresBytes(totalBytes);
+    }
+
+    /** PostgreSQL's buffers take a quarter, and its processes the rest of this third. */
+    private long postgresBytes(long totalBytes) {
+        return ownPostgres ? totalBytes / 3 : 0;
     }
 
     /** Java does not tell whether it has found a limit. Only Linux has such limits, and this file. */

@@ -118,6 +118,8 @@ final class WorkerServer implements NodeServer, LineageSource {
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
     @Override
     public Future<Void> start() {
+        long laneCacheBytes = settings.tuning().consensus().limits().cache().packedBytes();
+        LOG.info(settings.memory().describe(laneCacheBytes * settings.lanes()));
         return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> startPostgres());
     }
 

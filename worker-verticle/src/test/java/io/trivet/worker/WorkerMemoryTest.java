@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
@@ -24,6 +25,14 @@ final class WorkerMemoryTest {
             String name, Long total, long heap, long direct, boolean own, Long requested, long cache) {
         WorkerMemory memory = new WorkerMemory(bytes(total), heap << 20, direct << 20, own);
         assertEquals(cache, memory.cacheBytes(bytes(requested)) >> 20);
+    }
+
+    @Test
+    void theLogNamesEachShare() {
+        assertEquals("Memory: 2048 MiB. The heap gets 512 MiB, the key cache 293 MiB, PostgreSQL 682 MiB.",
+            new WorkerMemory(bytes(2048L), 512 << 20, 0, true).describe(293 << 20));
+        assertEquals("Memory: no limit. The heap gets 512 MiB, the key cache 64 MiB.",
+            new WorkerMemory(Optional.empty(), 512 << 20, 0, true).describe(64 << 20));
     }
 
     private static Optional<Long> bytes(Long mebibytes) {
