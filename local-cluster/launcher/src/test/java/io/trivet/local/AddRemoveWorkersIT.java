@@ -1,5 +1,9 @@
 package io.trivet.local;
 
+import java.util.concurrent.CompletableFuture;
+import java.nio.file.Path;
+import io.trivet.local.tools.Cancellation;
+import io.trivet.fixture.Waits;
 import static io.trivet.local.ScriptedStubNode.overview;
 import static io.trivet.local.ScriptedStubNode.overviews;
 import static io.trivet.local.ScriptedStubNode.problem;
@@ -109,6 +113,21 @@ class AddRemoveWorkersIT {
                 "Removed w",
                 cli.run("remove", "w" + (clusterDirectory.readSpec().workers().next() - 1)));
         assertEquals(3, clusterDirectory.readSpec().replicas(), "the replica count is never lowered");
+    }
+
+    @Test
+    void otherCommandsRunWhileAReplacementIsNotReady() throws IOException {
+        Path settings = Files.writeString(cli.data.resolve("settings.json"), "{\"w2\": {\"UNREADY\": true}}");
+        CompletableFuture<Integer> replace = cli.runAsync(new Cancellation(), "replace", "-d", "w2");
+        Waits.awaitInCluster( () -> cli.hasPrinted(" pg2"));
+
+        Waits.awaitThat( () -> cli.run("start", "w1") == 0);
+
+        assertFalse(replace.isDone());
+        assertEquals(0, cli.run("kill", "w2"));
+        cli.assertResult(1, "w2 did not start", replace.join());
+        Files.delete(settings);
+        assertEquals(0, cli.run("start", "w2"));
     }
 
     @Test

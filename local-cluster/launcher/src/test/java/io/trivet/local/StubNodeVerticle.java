@@ -33,7 +33,7 @@ public class StubNodeVerticle extends VerticleBase {
     }
 
     int status() {
-        return 200;
+        return config().containsKey("UNREADY") ? 503 : 200;
     }
 
     public static final class Unready extends StubNodeVerticle {
