@@ -34,8 +34,8 @@ final class DiskMetrics {
     /** Measures until the calling verticle is undeployed. */
     static void start(Vertx vertx, Metrics metrics, Path directory) {
         DiskMetrics disk = new DiskMetrics(vertx, directory);
-        metrics.gauge("disk.free.bytes", "Free space on POSTGRES_DISK", disk, own -> own.space.freeBytes());
-        metrics.gauge("disk.size.bytes", "Size of POSTGRES_DISK", disk, own -> own.space.sizeBytes());
+        metrics.gauge("disk.free.bytes", "Free space on POSTGRES_DISK", () -> disk.space.freeBytes());
+        metrics.gauge("disk.size.bytes", "Size of POSTGRES_DISK", () -> disk.space.sizeBytes());
         vertx.setPeriodic(0, INTERVAL_MILLIS, tick -> disk.measureUnlessBusy());
     }
 

@@ -7,10 +7,8 @@ import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,7 +22,7 @@ public final class NodeTelemetry implements TelemetrySource {
     private final Supplier<Future<JsonObject>> diagnosis;
     private final Supplier<Future<JsonObject>> description;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
-    private final Queue<LongSupplier> sources = new ConcurrentLinkedQueue<>();
+    
 
     public NodeTelemetry(
             HealthCheckRegistry health,
@@ -74,14 +72,12 @@ public final class NodeTelemetry implements TelemetrySource {
 
     @Override
     public void gauge(String name, String help, LongSupplier value) {
-        metrics.gauge(name, help, value, LongSupplier::getAsLong);
+        metrics.gauge(name, help, value::getAsLong);
     }
 
     @Override
     public void counter(String name, String help, LongSupplier value, String... labels) {
-        // Micrometer holds only a weak reference to the supplier.
-        sources.add(value);
-        metrics.functionCounter(name, help, value, LongSupplier::getAsLong, labels);
+        metrics.functionCounter(name, help, value::getAsLong, labels);
     }
 
     private Timer timer(RequestLabels labels) {

@@ -8,10 +8,8 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.NodeList;
-import io.trivet.memory.MemoryBudget;
 import io.trivet.telemetry.Metrics;
 import io.trivet.transport.cluster.ClusterConnection;
-import io.trivet.transport.rpc.RelayTransport;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
@@ -24,75 +22,31 @@ public final class ServerMetrics {
     private ServerMetrics() {}
 
     static void register(Metrics metrics, List<GatewayLoop> loops, ClusterMembership membership, RpcEndpoint endpoint) {
-        metrics.gauge(
-                "operations.active",
-                "Client operations in progress",
-                loops,
-                all -> all.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
-        metrics.gauge("watchers", "Open watch streams and long polls", loops, GatewayLoop::countWatchers);
-        metrics.gauge(
-                "map.version",
-                "Version of the newest cluster map on this node",
-                membership.maps(),
-                ClusterMapTracker::version);
-        metrics.gauge(
-                "memory.budget.bytes",
-                "Bytes that this node may hold for clients and other nodes",
-                endpoint.memory(),
-                MemoryBudget::limit);
-        metrics.gauge(
-                "memory.used.bytes",
-                "Bytes of the memory budget that are in use",
-                endpoint.memory(),
-                MemoryBudget::used);
-        metrics.gauge(
-                "cluster.relayed.nodes",
-                "Nodes that this node reaches only through a third node",
-                membership.relays(),
-                RelayTransport::relayedNodes);
+        metrics.gauge("operations.active", "Client operations in progress", () -> loops.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
+        metrics.gauge("watchers", "Open watch streams and long polls", () -> GatewayLoop.countWatchers(loops));
+        metrics.gauge("map.version", "Version of the newest cluster map on this node", membership.maps()::version);
+        metrics.gauge("memory.budget.bytes", "Bytes that this node may hold for clients and other nodes", endpoint.memory()::limit);
+        metrics.gauge("memory.used.bytes", "Bytes of the memory budget that are in use", endpoint.memory()::used);
+        metrics.gauge("cluster.relayed.nodes", "Nodes that this node reaches only through a third node", membership.relays()::relayedNodes);
         registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
     }
 
     static void registerRelease(Metrics metrics, ClusterMapTracker maps) {
         Release own = Release.OWN;
-        metrics.gauge("build.info", "Always 1; the label names the release", own, any -> 1, "version", own.name());
-        metrics.gauge(
-                "cluster.version",
-                "Cluster version in the newest cluster map on this node",
-                maps,
-                known -> known.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
-        metrics.gauge(
-                "cluster.version.supported",
-                "Highest cluster version of this node's release; an upgrade is finalized once the cluster has it",
-                own,
-                Release::highest);
+        metrics.gauge("build.info", "Always 1; the label names the release", () -> 1, "version", own.name());
+        metrics.gauge("cluster.version", "Cluster version in the newest cluster map on this node", () -> maps.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
+        metrics.gauge("cluster.version.supported", "Highest cluster version of this node's release; an upgrade is finalized once the cluster has it", own::highest);
     }
 
     /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */
     static void registerPartitions(Metrics metrics, ClusterInfo cluster) {
-        metrics.gauge(
-                "partitions",
-                "Partitions of the cluster",
-                cluster,
-                view -> countPartitions(
-                        view, health -> health.map().partitions().size()));
-        metrics.gauge(
-                "partitions.unavailable",
-                "Partitions without a majority of live replicas; this node answers 503 for their keys",
-                cluster,
-                view -> countPartitions(view, health -> health.unavailable().count()));
-        metrics.gauge(
-                "partitions.under.replicated",
-                "Partitions with fewer live replicas than configured",
-                cluster,
-                view -> countPartitions(view, health -> health.underReplicated().count()));
-        metrics.gauge(
-                "partitions.zone.dependent",
-                "Partitions with a majority of their replicas in one of several zones",
-                cluster,
-                view -> countPartitions(
-                        view,
+        metrics.gauge("partitions", "Partitions of the cluster", () -> countPartitions(
+                        cluster, health -> health.map().partitions().size()));
+        metrics.gauge("partitions.unavailable", "Partitions without a majority of live replicas; this node answers 503 for their keys", () -> countPartitions(cluster, health -> health.unavailable().count()));
+        metrics.gauge("partitions.under.replicated", "Partitions with fewer live replicas than configured", () -> countPartitions(cluster, health -> health.underReplicated().count()));
+        metrics.gauge("partitions.zone.dependent", "Partitions with a majority of their replicas in one of several zones", () -> countPartitions(
+                        cluster,
                         health -> ZoneRisk.partitionsByZone(health.map()).values().stream()
                                 .reduce(0L, Long::sum)));
     }
@@ -108,49 +62,18 @@ public final class ServerMetrics {
     private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
         connection.withCertificates(certificates -> certificates.registerMetrics(metrics));
         ClusterConnection.Counters counters = connection.counters();
-        metrics.functionCounter(
-                "cluster.joins",
-                "Times that this node has joined the cluster",
-                counters,
-                ClusterConnection.Counters::sessions);
-        metrics.functionCounter(
-                "cluster.messages.sent", "Messages sent to other nodes", counters, ClusterConnection.Counters::sent);
-        metrics.functionCounter(
-                "cluster.messages.received",
-                "Messages received from other nodes",
-                counters,
-                ClusterConnection.Counters::received);
-        metrics.functionCounter(
-                "cluster.messages.dropped",
-                "Received messages that were dropped as late, malformed or too many",
-                counters,
-                ClusterConnection.Counters::dropped);
-        metrics.gauge(
-                "cluster.hazelcast.members",
-                "Nodes that Hazelcast counts; 0 while this node is joining",
-                connection,
-                ClusterConnection::memberCount);
-        metrics.gauge(
-                "cluster.reachable.nodes",
-                "Nodes with a recent heartbeat, including this node",
-                nodeList,
-                nodes -> nodes.liveNodes().size());
-        metrics.gauge(
-                "cluster.round.trip.seconds",
-                "Round trip to the most distant worker of another zone; 0 below 5 ms",
-                nodeList,
-                nodes -> nodes.roundTrips().longestMillis() / 1_000.0);
+        metrics.functionCounter("cluster.joins", "Times that this node has joined the cluster", counters::sessions);
+        metrics.functionCounter("cluster.messages.sent", "Messages sent to other nodes", counters::sent);
+        metrics.functionCounter("cluster.messages.received", "Messages received from other nodes", counters::received);
+        metrics.functionCounter("cluster.messages.dropped", "Received messages that were dropped as late, malformed or too many", counters::dropped);
+        metrics.gauge("cluster.hazelcast.members", "Nodes that Hazelcast counts; 0 while this node is joining", connection::memberCount);
+        metrics.gauge("cluster.reachable.nodes", "Nodes with a recent heartbeat, including this node", () -> nodeList.liveNodes().size());
+        metrics.gauge("cluster.round.trip.seconds", "Round trip to the most distant worker of another zone; 0 below 5 ms", () -> nodeList.roundTrips().longestMillis() / 1_000.0);
     }
 
     public static void registerEndpoint(Metrics metrics, String name, RpcMetrics counters) {
         for (Count count : Count.values()) {
-            metrics.functionCounter(
-                    "rpc." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),
-                    describe(count),
-                    counters,
-                    all -> all.get(count),
-                    "endpoint",
-                    name);
+            metrics.functionCounter("rpc." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'), describe(count), () -> counters.get(count), "endpoint", name);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.telemetry;
 
+import java.util.function.DoubleSupplier;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -16,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The Prometheus metrics of one node. Registering the same name and labels twice yields the same metric.
@@ -59,17 +59,18 @@ public final class Metrics {
         return Counter.builder(PREFIX + name).description(help).tags(labels).register(registry);
     }
 
-    /** Exports an existing counter. The registry holds the source weakly, so the caller must keep it alive. */
-    public <T> void functionCounter(String name, String help, T source, ToDoubleFunction<T> count, String... labels) {
-        FunctionCounter.builder(PREFIX + name, source, count)
+    /** Exports an existing counter. */
+    public void functionCounter(String name, String help, DoubleSupplier count, String... labels) {
+        // The registry holds only a weak reference to the source, but a strong one to the function.
+        FunctionCounter.builder(PREFIX + name, count, source -> count.getAsDouble())
                 .description(help)
                 .tags(labels)
                 .register(registry);
     }
 
     /** The value must be safe to read on the thread that handles a scrape. */
-    public <T> void gauge(String name, String help, T source, ToDoubleFunction<T> value, String... labels) {
-        Gauge.builder(PREFIX + name, source, value)
+    public void gauge(String name, String help, DoubleSupplier value, String... labels) {
+        Gauge.builder(PREFIX + name, value, DoubleSupplier::getAsDouble)
                 .description(help)
                 .tags(labels)
                 .strongReference(true)

@@ -32,8 +32,8 @@ final class MetricsTest {
     @Test
     void exportsExistingCounters() {
         AtomicLong source = new AtomicLong(7);
-        metrics.functionCounter("takeovers", "Takeovers.", source, AtomicLong::get);
-        metrics.gauge("led", "Partitions led.", source, AtomicLong::get, "lane", "0");
+        metrics.functionCounter("takeovers", "Takeovers.", source::get);
+        metrics.gauge("led", "Partitions led.", source::get, "lane", "0");
         assertScraped("trivet_takeovers_total{node=\"w1\"} 7.0");
         assertScraped("trivet_led{lane=\"0\",node=\"w1\"} 7.0");
         source.set(8);
