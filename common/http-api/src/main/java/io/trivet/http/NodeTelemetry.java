@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.telemetry.HealthCheckRegistry;
@@ -38,13 +39,8 @@ public final class NodeTelemetry implements TelemetrySource {
     private record RequestLabels(String route, String method, int status) {}
 
     @Override
-    public Report live() {
-        return report(health.liveness());
-    }
-
-    @Override
     public Report ready() {
-        return report(health.readiness());
+        return health.readiness();
     }
 
     @Override
@@ -92,10 +88,5 @@ public final class NodeTelemetry implements TelemetrySource {
                 Integer.toString(labels.status));
     }
 
-    private static Report report(HealthCheckRegistry.Report report) {
-        return new Report(report.checks().stream()
-                .map(check -> new Check(
-                        check.name(), check.problem().isEmpty(), check.problem().orElse("")))
-                .toList());
-    }
+    
 }

@@ -1,5 +1,7 @@
 package io.trivet.http;
 
+import io.trivet.telemetry.HealthCheckRegistry.Report;
+import io.trivet.telemetry.HealthCheckRegistry.Check;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -103,13 +105,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Report live() {
-        return new Report(List.of(new Check("event loop", true, "")));
-    }
-
-    @Override
     public Report ready() {
-        return new Report(List.of(new Check(readinessCheck, ready, ready ? "" : "No map has been seen yet.")));
+        return new Report(List.of(new Check(readinessCheck, ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.trivet.http;
 
+import io.trivet.telemetry.HealthCheckRegistry.Report;
+import io.trivet.telemetry.HealthCheckRegistry.Check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.http.backend.TelemetrySource.Check;
-import io.trivet.http.backend.TelemetrySource.Report;
 import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
@@ -46,8 +46,7 @@ class NodeTelemetryTest {
 
     @Test
     void reportsHealthChecks() {
-        health.addLivenessCheck("loop", Optional::empty).addReadinessCheck("map", () -> Optional.of("No map yet."));
-        assertEquals(new Report(List.of(new Check("loop", true, ""))), telemetry.live());
-        assertEquals(new Report(List.of(new Check("map", false, "No map yet."))), telemetry.ready());
+        health.addReadinessCheck("map", () -> Optional.of("No map yet."));
+        assertEquals(new Report(List.of(new Check("map", Optional.of("No map yet.")))), telemetry.ready());
     }
 }

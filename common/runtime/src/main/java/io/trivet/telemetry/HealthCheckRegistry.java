@@ -7,29 +7,20 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
 /**
- * The liveness and readiness checks of a node. Checks run often and on any thread, so they must only read memory and
+ * The readiness checks of a node. Checks run often and on any thread, so they must only read memory and
  * return immediately.
  */
 public final class HealthCheckRegistry {
-    private final Map<String, Supplier<Optional<String>>> liveness = new ConcurrentSkipListMap<>();
     private final Map<String, Supplier<Optional<String>>> readiness = new ConcurrentSkipListMap<>();
 
     /** The result of one check. */
     public record Check(String name, Optional<String> problem) {}
 
-    /** The results of all liveness checks or of all readiness checks. */
+    /** The results of all checks. */
     public record Report(List<Check> checks) {
         public boolean isHealthy() {
             return checks.stream().allMatch(check -> check.problem().isEmpty());
         }
-    }
-
-    /**
-     * @param problem describes a problem that only a restart can fix, or returns empty
-     */
-    public HealthCheckRegistry addLivenessCheck(String name, Supplier<Optional<String>> problem) {
-        liveness.put(name, problem);
-        return this;
     }
 
     /**
@@ -40,16 +31,8 @@ public final class HealthCheckRegistry {
         return this;
     }
 
-    public Report liveness() {
-        return report(liveness);
-    }
-
     public Report readiness() {
-        return report(readiness);
-    }
-
-    private static Report report(Map<String, Supplier<Optional<String>>> checks) {
-        return new Report(checks.entrySet().stream()
+        return new Report(readiness.entrySet().stream()
                 .map(check -> new Check(check.getKey(), problem(check.getValue())))
                 .toList());
     }

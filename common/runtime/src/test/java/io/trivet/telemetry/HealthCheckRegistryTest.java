@@ -25,18 +25,10 @@ final class HealthCheckRegistryTest {
     }
 
     @Test
-    void aNodeCanBeLiveButNotReady() {
-        health.addLivenessCheck("loop", Optional::empty)
-                .addReadinessCheck("map", () -> Optional.of("there is none yet"));
-        assertTrue(health.liveness().isHealthy());
-        assertFalse(health.readiness().isHealthy());
-    }
-
-    @Test
     void aCheckThatThrowsCountsAsFailed() {
-        health.addLivenessCheck("broken", () -> {
+        health.addReadinessCheck("broken", () -> {
             throw new IllegalStateException("oops");
         });
-        assertFalse(health.liveness().isHealthy());
+        assertFalse(health.readiness().isHealthy());
     }
 }

@@ -53,17 +53,17 @@ public final class ReadinessMonitor {
         if (keepsClients()) {
             return Optional.empty();
         }
-        Optional<TelemetrySource.Check> failed = failedCheck();
+        Optional<String> failed = failedCheck();
         if (failed.isEmpty()) {
             failedChecks = 0;
         }
-        return failed.map(check -> "This node reports no changes, because it is not ready (" + check.text()
+        return failed.map(problem -> "This node reports no changes, because it is not ready (" + problem
                 + "). Retry later, or use another node.");
     }
 
-    private Optional<TelemetrySource.Check> failedCheck() {
+    private Optional<String> failedCheck() {
         return telemetry.ready().checks().stream()
-                .filter(check -> !check.healthy() && !check.name().equals(WARM_UP_CHECK))
+                .filter(check -> !check.name().equals(WARM_UP_CHECK)).flatMap(check -> check.problem().stream())
                 .findFirst();
     }
 }

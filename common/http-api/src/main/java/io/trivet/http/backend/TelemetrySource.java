@@ -1,15 +1,12 @@
 package io.trivet.http.backend;
 
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Supplies health checks, the diagnosis and metrics to the HTTP API. */
 public interface TelemetrySource {
-    /** Runs the liveness checks. A node that fails them should be restarted. */
-    Report live();
-
     /** Runs the readiness checks. A node that fails them cannot serve requests. */
     Report ready();
 
@@ -37,18 +34,5 @@ public interface TelemetrySource {
      */
     void counter(String name, String help, LongSupplier value, String... labels);
 
-    record Report(List<Check> checks) {
-        public Report {
-            checks = List.copyOf(checks);
-        }
-
-        public boolean isHealthy() {
-            return checks.stream().allMatch(Check::healthy);
-        }
-    }
-
-    /**
-     * @param text the reason for a failure; may be empty for a healthy check
-     */
-    record Check(String name, boolean healthy, String text) {}
+    
 }

@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import java.util.List;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.trivet.auth.Identity;
 import io.trivet.auth.UsersJson;
 import io.trivet.http.backend.TelemetrySource;
@@ -20,8 +22,9 @@ public final class MonitoringEndpoints {
         this.openApi = openApi;
     }
 
+    /** A node that answers is alive. */
     public ApiResponse live() {
-        return toResponse(telemetry.live());
+        return toResponse(new Report(List.of()));
     }
 
     public ApiResponse ready() {
@@ -54,11 +57,12 @@ public final class MonitoringEndpoints {
         return ApiResponse.of(200).body("application/yaml", openApi);
     }
 
-    private static ApiResponse toResponse(TelemetrySource.Report report) {
+    private static ApiResponse toResponse(Report report) {
         JsonArray checks = new JsonArray();
         report.checks().forEach(check -> {
-            JsonObject json = new JsonObject().put("name", check.name()).put("status", check.healthy() ? "UP" : "DOWN");
-            checks.add(check.text().isEmpty() ? json : json.put("text", check.text()));
+            JsonObject json = new JsonObject().put("name", check.name()).put("status", check.problem().isEmpty() ? "UP" : "DOWN");
+            check.problem().ifPresent(text -> json.put("text", text));
+ checks.add(json);
         });
         JsonObject json = new JsonObject().put("status", report.isHealthy() ? "UP" : "DOWN");
         return ApiResponse.json(report.isHealthy() ? 200 : 503, json.put("checks", checks));
