@@ -1,5 +1,6 @@
 package io.trivet.console;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,25 +26,12 @@ final class ProbeNodeOrder {
 
     List<Target> inOrder(long now) {
         avoidedUntil.values().removeIf(until -> until < now);
-        List<Target> rotated = rotateToPreferred(
-                all.get().stream().sorted(Comparator.comparing(Target::name)).toList());
-        List<Target> order = new ArrayList<>(rotated);
-        order.removeIf(target -> avoidedUntil.containsKey(target.name()));
-        rotated.stream()
-                .filter(target -> avoidedUntil.containsKey(target.name()))
-                .forEach(order::add);
+        List<Target> order = new ArrayList<>(all.get());
+        order.sort(Comparator.comparing(Target::name));
+        int preferred = order.stream().map(Target::name).toList().indexOf(preferredNode);
+        Collections.rotate(order, -Math.max(0, preferred));
+        order.sort(Comparator.comparing(target -> avoidedUntil.containsKey(target.name())));
         return order;
-    }
-
-    private List<Target> rotateToPreferred(List<Target> all) {
-        for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).name().equals(preferredNode)) {
-                List<Target> rotated = new ArrayList<>(all.subList(i, all.size()));
-                rotated.addAll(all.subList(0, i));
-                return rotated;
-            }
-        }
-        return all;
     }
 
     void avoid(Target target, long now) {
