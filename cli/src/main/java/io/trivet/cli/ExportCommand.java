@@ -1,7 +1,5 @@
 package io.trivet.cli;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
@@ -20,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -55,7 +55,10 @@ final class PostgresSupervisor {
                 Integer.toString(CONNECTIONS_PER_LANE * worker.lanes() + SPARE_CONNECTIONS),
                 "fsync",
                 worker.store().database().allowDataLoss() ? "off" : "on");
-        metrics.gauge("postgres.recent.crashes", "Crashes and failed restarts of the worker's own PostgreSQL in the last 10 minutes", recentCrashes::get);
+        metrics.gauge(
+                "postgres.recent.crashes",
+                "Crashes and failed restarts of the worker's own PostgreSQL in the last 10 minutes",
+                recentCrashes::get);
     }
 
     /** Blocks, and fails unless the directory is usable, and a PostgreSQL that fits it is installed. */

@@ -1,9 +1,9 @@
 package io.trivet.worker;
 
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,10 +29,12 @@ final class WorkerMemoryTest {
 
     @Test
     void theLogNamesEachShare() {
-        assertEquals("Memory: 2048 MiB. The heap gets 512 MiB, the key cache 293 MiB, PostgreSQL 682 MiB.",
-            new WorkerMemory(bytes(2048L), 512 << 20, 0, true).describe(293 << 20));
-        assertEquals("Memory: no limit. The heap gets 512 MiB, the key cache 64 MiB.",
-            new WorkerMemory(Optional.empty(), 512 << 20, 0, true).describe(64 << 20));
+        assertEquals(
+                "Memory: 2048 MiB. The heap gets 512 MiB, the key cache 293 MiB, PostgreSQL 682 MiB.",
+                new WorkerMemory(bytes(2048L), 512 << 20, 0, true).describe(293 << 20));
+        assertEquals(
+                "Memory: no limit. The heap gets 512 MiB, the key cache 64 MiB.",
+                new WorkerMemory(Optional.empty(), 512 << 20, 0, true).describe(64 << 20));
     }
 
     private static Optional<Long> bytes(Long mebibytes) {

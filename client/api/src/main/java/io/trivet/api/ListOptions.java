@@ -1,7 +1,7 @@
 package io.trivet.api;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 
 /** The options of a list. */
 public final class ListOptions {

@@ -1,10 +1,5 @@
 package io.trivet.blocking;
 
-import java.util.function.Function;
-import java.util.function.Consumer;
-import java.util.concurrent.Executor;
-import java.util.List;
-import io.trivet.client.impl.KeyUpdate;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -12,11 +7,16 @@ import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
+import io.trivet.client.impl.KeyUpdate;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The calls of {@link Trivet} without waiting. Futures complete on a thread for callbacks, where your code may block.
@@ -169,7 +169,8 @@ public final class AsyncTrivet {
     private <T> void attempt(KeyUpdate<T> update, CompletableFuture<Map<String, T>> result) {
         Executor callbacks = calls.runtime()::runCallback;
         cancelWith(result, getAll(update.keys()))
-                .thenComposeAsync(read -> cancelWith(result, calls.write(update, read).toFuture()), callbacks)
+                .thenComposeAsync(
+                        read -> cancelWith(result, calls.write(update, read).toFuture()), callbacks)
                 .thenAccept(values -> values.ifPresentOrElse(result::complete, () -> attempt(update, result)))
                 .exceptionally(wrapped -> {
                     result.completeExceptionally(wrapped.getCause());

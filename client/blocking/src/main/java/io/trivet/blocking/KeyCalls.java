@@ -1,8 +1,5 @@
 package io.trivet.blocking;
 
-import java.util.function.Consumer;
-import java.util.Set;
-import io.trivet.client.impl.KeyUpdate;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -12,6 +9,7 @@ import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.Transaction;
+import io.trivet.client.impl.KeyUpdate;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +17,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Starts the calls for keys. {@link Trivet} waits for them, and {@link AsyncTrivet} turns them into futures. */
 record KeyCalls(BlockingRuntime runtime, JsonCodec json) {

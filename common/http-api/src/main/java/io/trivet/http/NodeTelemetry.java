@@ -1,9 +1,9 @@
 package io.trivet.http;
 
-import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.telemetry.HealthCheckRegistry;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -23,7 +23,6 @@ public final class NodeTelemetry implements TelemetrySource {
     private final Supplier<Future<JsonObject>> diagnosis;
     private final Supplier<Future<JsonObject>> description;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
-    
 
     public NodeTelemetry(
             HealthCheckRegistry health,
@@ -87,6 +86,4 @@ public final class NodeTelemetry implements TelemetrySource {
                 "status",
                 Integer.toString(labels.status));
     }
-
-    
 }

@@ -1,7 +1,5 @@
 package io.trivet.http;
 
-import io.trivet.telemetry.HealthCheckRegistry.Report;
-import io.trivet.telemetry.HealthCheckRegistry.Check;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -15,6 +13,8 @@ import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.telemetry.HealthCheckRegistry.Check;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -106,7 +106,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Report ready() {
-        return new Report(List.of(new Check(readinessCheck, ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
+        return new Report(List.of(
+                new Check(readinessCheck, ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
     }
 
     @Override

@@ -148,7 +148,7 @@ class ListKeysEndpointTest {
         assertEquals(
                 10_000, walk("/v1/kv?consistency=snapshot&prefix=a", "keys").size());
         SERVER.get("/v1/kv?consistency=snapshot").problem(413, "content-too-large");
-        }
+    }
 
     @Test
     void anEmptyBoundDeletesNothing() {
@@ -218,10 +218,10 @@ class ListKeysEndpointTest {
                 "values=yes",
                 "reverse=yes",
                 "consistency=local",
-"consistency=snapshot&limit=1",
-"consistency=snapshot&after=AWE",
-"consistency=snapshot&conflicts=true",
-"delimiter=",
+                "consistency=snapshot&limit=1",
+                "consistency=snapshot&after=AWE",
+                "consistency=snapshot&conflicts=true",
+                "delimiter=",
                 "conflicts=true&delimiter=/",
                 "after=k100",
                 "after=",

@@ -1,12 +1,12 @@
 package io.trivet.http;
 
-import io.trivet.telemetry.HealthCheckRegistry.Report;
-import io.trivet.telemetry.HealthCheckRegistry.Check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.telemetry.HealthCheckRegistry;
+import io.trivet.telemetry.HealthCheckRegistry.Check;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import java.util.List;

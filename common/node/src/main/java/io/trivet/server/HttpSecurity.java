@@ -44,9 +44,17 @@ final class HttpSecurity {
 
     private void registerMetrics() {
         authentication.registerMetrics(metrics);
-        metrics.gauge("oidc.provider.down", "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0", () -> oidc.map(OidcVerifier::isProviderUp).orElse(true) ? 0 : 1);
+        metrics.gauge(
+                "oidc.provider.down",
+                "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0",
+                () -> oidc.map(OidcVerifier::isProviderUp).orElse(true) ? 0 : 1);
         for (AuditLog.Loss reason : AuditLog.Loss.values()) {
-            metrics.functionCounter("audit.lost", "Lines that are missing from the audit log", () -> auditor.map(active -> active.log().lost(reason)).orElse(0L), "reason", reason.label());
+            metrics.functionCounter(
+                    "audit.lost",
+                    "Lines that are missing from the audit log",
+                    () -> auditor.map(active -> active.log().lost(reason)).orElse(0L),
+                    "reason",
+                    reason.label());
         }
     }
 

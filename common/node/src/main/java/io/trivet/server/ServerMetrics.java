@@ -22,12 +22,21 @@ public final class ServerMetrics {
     private ServerMetrics() {}
 
     static void register(Metrics metrics, List<GatewayLoop> loops, ClusterMembership membership, RpcEndpoint endpoint) {
-        metrics.gauge("operations.active", "Client operations in progress", () -> loops.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
+        metrics.gauge(
+                "operations.active",
+                "Client operations in progress",
+                () -> loops.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
         metrics.gauge("watchers", "Open watch streams and long polls", () -> GatewayLoop.countWatchers(loops));
         metrics.gauge("map.version", "Version of the newest cluster map on this node", membership.maps()::version);
-        metrics.gauge("memory.budget.bytes", "Bytes that this node may hold for clients and other nodes", endpoint.memory()::limit);
+        metrics.gauge(
+                "memory.budget.bytes",
+                "Bytes that this node may hold for clients and other nodes",
+                endpoint.memory()::limit);
         metrics.gauge("memory.used.bytes", "Bytes of the memory budget that are in use", endpoint.memory()::used);
-        metrics.gauge("cluster.relayed.nodes", "Nodes that this node reaches only through a third node", membership.relays()::relayedNodes);
+        metrics.gauge(
+                "cluster.relayed.nodes",
+                "Nodes that this node reaches only through a third node",
+                membership.relays()::relayedNodes);
         registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
     }
@@ -35,17 +44,36 @@ public final class ServerMetrics {
     static void registerRelease(Metrics metrics, ClusterMapTracker maps) {
         Release own = Release.OWN;
         metrics.gauge("build.info", "Always 1; the label names the release", () -> 1, "version", own.name());
-        metrics.gauge("cluster.version", "Cluster version in the newest cluster map on this node", () -> maps.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
-        metrics.gauge("cluster.version.supported", "Highest cluster version of this node's release; an upgrade is finalized once the cluster has it", own::highest);
+        metrics.gauge(
+                "cluster.version",
+                "Cluster version in the newest cluster map on this node",
+                () -> maps.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
+        metrics.gauge(
+                "cluster.version.supported",
+                "Highest cluster version of this node's release; an upgrade is finalized once the cluster has it",
+                own::highest);
     }
 
     /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */
     static void registerPartitions(Metrics metrics, ClusterInfo cluster) {
-        metrics.gauge("partitions", "Partitions of the cluster", () -> countPartitions(
+        metrics.gauge(
+                "partitions",
+                "Partitions of the cluster",
+                () -> countPartitions(
                         cluster, health -> health.map().partitions().size()));
-        metrics.gauge("partitions.unavailable", "Partitions without a majority of live replicas; this node answers 503 for their keys", () -> countPartitions(cluster, health -> health.unavailable().count()));
-        metrics.gauge("partitions.under.replicated", "Partitions with fewer live replicas than configured", () -> countPartitions(cluster, health -> health.underReplicated().count()));
-        metrics.gauge("partitions.zone.dependent", "Partitions with a majority of their replicas in one of several zones", () -> countPartitions(
+        metrics.gauge(
+                "partitions.unavailable",
+                "Partitions without a majority of live replicas; this node answers 503 for their keys",
+                () -> countPartitions(cluster, health -> health.unavailable().count()));
+        metrics.gauge(
+                "partitions.under.replicated",
+                "Partitions with fewer live replicas than configured",
+                () -> countPartitions(
+                        cluster, health -> health.underReplicated().count()));
+        metrics.gauge(
+                "partitions.zone.dependent",
+                "Partitions with a majority of their replicas in one of several zones",
+                () -> countPartitions(
                         cluster,
                         health -> ZoneRisk.partitionsByZone(health.map()).values().stream()
                                 .reduce(0L, Long::sum)));
@@ -65,15 +93,32 @@ public final class ServerMetrics {
         metrics.functionCounter("cluster.joins", "Times that this node has joined the cluster", counters::sessions);
         metrics.functionCounter("cluster.messages.sent", "Messages sent to other nodes", counters::sent);
         metrics.functionCounter("cluster.messages.received", "Messages received from other nodes", counters::received);
-        metrics.functionCounter("cluster.messages.dropped", "Received messages that were dropped as late, malformed or too many", counters::dropped);
-        metrics.gauge("cluster.hazelcast.members", "Nodes that Hazelcast counts; 0 while this node is joining", connection::memberCount);
-        metrics.gauge("cluster.reachable.nodes", "Nodes with a recent heartbeat, including this node", () -> nodeList.liveNodes().size());
-        metrics.gauge("cluster.round.trip.seconds", "Round trip to the most distant worker of another zone; 0 below 5 ms", () -> nodeList.roundTrips().longestMillis() / 1_000.0);
+        metrics.functionCounter(
+                "cluster.messages.dropped",
+                "Received messages that were dropped as late, malformed or too many",
+                counters::dropped);
+        metrics.gauge(
+                "cluster.hazelcast.members",
+                "Nodes that Hazelcast counts; 0 while this node is joining",
+                connection::memberCount);
+        metrics.gauge(
+                "cluster.reachable.nodes",
+                "Nodes with a recent heartbeat, including this node",
+                () -> nodeList.liveNodes().size());
+        metrics.gauge(
+                "cluster.round.trip.seconds",
+                "Round trip to the most distant worker of another zone; 0 below 5 ms",
+                () -> nodeList.roundTrips().longestMillis() / 1_000.0);
     }
 
     public static void registerEndpoint(Metrics metrics, String name, RpcMetrics counters) {
         for (Count count : Count.values()) {
-            metrics.functionCounter("rpc." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'), describe(count), () -> counters.get(count), "endpoint", name);
+            metrics.functionCounter(
+                    "rpc." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),
+                    describe(count),
+                    () -> counters.get(count),
+                    "endpoint",
+                    name);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.trivet.telemetry;
 
-import java.util.function.DoubleSupplier;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -17,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 
 /**
  * The Prometheus metrics of one node. Registering the same name and labels twice yields the same metric.

@@ -101,7 +101,14 @@ public final class ReloadingTls implements AutoCloseable {
 
     public void registerMetrics(Metrics metrics) {
         for (String kind : expiryByKind.keySet()) {
-            metrics.gauge("certificate.expiry.timestamp.seconds", "Unix time at which a certificate in use expires", () -> expiryByKind.get(kind).time().getEpochSecond(), "setting", files.setting(), "kind", kind);
+            metrics.gauge(
+                    "certificate.expiry.timestamp.seconds",
+                    "Unix time at which a certificate in use expires",
+                    () -> expiryByKind.get(kind).time().getEpochSecond(),
+                    "setting",
+                    files.setting(),
+                    "kind",
+                    kind);
         }
     }
 

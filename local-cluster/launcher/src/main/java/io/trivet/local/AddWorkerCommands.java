@@ -1,9 +1,9 @@
 package io.trivet.local;
 
-import java.util.function.Consumer;
 import io.trivet.api.ClusterStatus;
 import io.trivet.local.tools.UserError;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +31,10 @@ final class AddWorkerCommands {
 
         private void runStep(Consumer<List<ManagedProcess>> step) {
             try {
-                step.accept(started.stream().map(NodeSpec::name).map(cluster::process).toList());
+                step.accept(started.stream()
+                        .map(NodeSpec::name)
+                        .map(cluster::process)
+                        .toList());
             } catch (RuntimeException e) {
                 terminal.printError(describeUnfinishedStart());
                 throw e;

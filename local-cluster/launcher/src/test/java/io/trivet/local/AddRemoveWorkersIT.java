@@ -1,9 +1,5 @@
 package io.trivet.local;
 
-import java.util.concurrent.CompletableFuture;
-import java.nio.file.Path;
-import io.trivet.local.tools.Cancellation;
-import io.trivet.fixture.Waits;
 import static io.trivet.local.ScriptedStubNode.overview;
 import static io.trivet.local.ScriptedStubNode.overviews;
 import static io.trivet.local.ScriptedStubNode.problem;
@@ -14,10 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.Waits;
+import io.trivet.local.tools.Cancellation;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,9 +119,9 @@ class AddRemoveWorkersIT {
     void otherCommandsRunWhileAReplacementIsNotReady() throws IOException {
         Path settings = Files.writeString(cli.data.resolve("settings.json"), "{\"w2\": {\"UNREADY\": true}}");
         CompletableFuture<Integer> replace = cli.runAsync(new Cancellation(), "replace", "-d", "w2");
-        Waits.awaitInCluster( () -> cli.hasPrinted(" pg2"));
+        Waits.awaitInCluster(() -> cli.hasPrinted(" pg2"));
 
-        Waits.awaitThat( () -> cli.run("start", "w1") == 0);
+        Waits.awaitThat(() -> cli.run("start", "w1") == 0);
 
         assertFalse(replace.isDone());
         assertEquals(0, cli.run("kill", "w2"));

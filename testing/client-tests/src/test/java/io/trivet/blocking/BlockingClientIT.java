@@ -1,6 +1,5 @@
 package io.trivet.blocking;
 
-import io.trivet.client.Lease;
 import static io.trivet.fixture.Waits.awaitInCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +17,7 @@ import io.trivet.api.TrivetException;
 import io.trivet.api.ViewOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
+import io.trivet.client.Lease;
 import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;

@@ -91,7 +91,9 @@ class KeyUpdateIT {
 
         assertThrows(IllegalArgumentException.class, () -> trivet.update("n", Long.class, old -> 2L));
         assertThrows(IllegalArgumentException.class, client.update("n", Long.class, old -> 2L)::await);
-        assertThrows(IllegalArgumentException.class, () -> trivet.update("nested", new JsonType<Map<String, List<Long>>>() {}, old -> null));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> trivet.update("nested", new JsonType<Map<String, List<Long>>>() {}, old -> null));
 
         trivet.update("nested", Object.class, old -> null);
         assertEquals(19.0, trivet.update("n", Double.class, old -> old.orElseThrow() * 10));
@@ -118,6 +120,8 @@ class KeyUpdateIT {
         assertEquals(11L, sum.join());
 
         CompletableFuture<?> failed = trivet.async().updateAll(List.of("n"), Long.class, all -> all.put("other", 1L));
-        assertEquals(IllegalArgumentException.class, failed.handle((value, failure) -> failure.getClass()).join());
+        assertEquals(
+                IllegalArgumentException.class,
+                failed.handle((value, failure) -> failure.getClass()).join());
     }
 }

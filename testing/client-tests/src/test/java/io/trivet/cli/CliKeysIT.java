@@ -106,7 +106,7 @@ class CliKeysIT {
         }
         importing(export.replace("image/png", "png"), " --delete").exits(2);
         importing("[]", "c --delete").exits(2);
- assertTrue(importing("[\n{},\n{oops}\n]", "").exits(2).err().endsWith("Nothing was changed. Check line 3.\n"));
+        assertTrue(importing("[\n{},\n{oops}\n]", "").exits(2).err().endsWith("Nothing was changed. Check line 3.\n"));
         assertEquals(2, importing(export, " -o json").json().getInteger("changed"));
         assertEquals(1, importing(export, " -o json --delete").json().getInteger("changed"));
         assertEquals(export, trivet("export to/").out());

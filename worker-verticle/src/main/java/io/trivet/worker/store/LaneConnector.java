@@ -59,7 +59,8 @@ final class LaneConnector {
 
     Future<Connected> connect() {
         return open(OldSessionTerminator.commitLabel(lane), CommitPipeline.MAX_IN_FLIGHT)
-                .compose(commits -> PostgresServerCheck.requireSafe(commits, context.settings().database())
+                .compose(commits -> PostgresServerCheck.requireSafe(
+                                commits, context.settings().database())
                         .compose(checked -> connect(commits, checked.locked())))
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .recover(cause -> {

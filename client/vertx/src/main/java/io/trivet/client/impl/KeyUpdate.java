@@ -1,9 +1,5 @@
 package io.trivet.client.impl;
 
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.Json;
-import io.vertx.core.json.DecodeException;
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
 import io.trivet.api.WriteOptions;
@@ -11,6 +7,10 @@ import io.trivet.client.Transaction;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

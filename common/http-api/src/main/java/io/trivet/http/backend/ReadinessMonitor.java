@@ -63,7 +63,8 @@ public final class ReadinessMonitor {
 
     private Optional<String> failedCheck() {
         return telemetry.ready().checks().stream()
-                .filter(check -> !check.name().equals(WARM_UP_CHECK)).flatMap(check -> check.problem().stream())
+                .filter(check -> !check.name().equals(WARM_UP_CHECK))
+                .flatMap(check -> check.problem().stream())
                 .findFirst();
     }
 }

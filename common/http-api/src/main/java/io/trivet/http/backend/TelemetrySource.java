@@ -33,6 +33,4 @@ public interface TelemetrySource {
      * @param labels pairs of a name and a value
      */
     void counter(String name, String help, LongSupplier value, String... labels);
-
-    
 }

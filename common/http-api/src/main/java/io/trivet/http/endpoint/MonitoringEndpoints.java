@@ -1,16 +1,16 @@
 package io.trivet.http.endpoint;
 
-import java.util.List;
-import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.trivet.auth.Identity;
 import io.trivet.auth.UsersJson;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Serves the health probes, the diagnosis, the metrics, the OpenAPI document and the caller's permissions. */
 public final class MonitoringEndpoints {
@@ -60,9 +60,11 @@ public final class MonitoringEndpoints {
     private static ApiResponse toResponse(Report report) {
         JsonArray checks = new JsonArray();
         report.checks().forEach(check -> {
-            JsonObject json = new JsonObject().put("name", check.name()).put("status", check.problem().isEmpty() ? "UP" : "DOWN");
+            JsonObject json = new JsonObject()
+                    .put("name", check.name())
+                    .put("status", check.problem().isEmpty() ? "UP" : "DOWN");
             check.problem().ifPresent(text -> json.put("text", text));
- checks.add(json);
+            checks.add(json);
         });
         JsonObject json = new JsonObject().put("status", report.isHealthy() ? "UP" : "DOWN");
         return ApiResponse.json(report.isHealthy() ? 200 : 503, json.put("checks", checks));

@@ -60,7 +60,10 @@ public final class Https {
         return vertx.executeBlocking(() -> new Https(settings, handshakeBytes, TlsPolicy.HANDSHAKE_TIMEOUT, loops))
                 .map(https -> {
                     https.certificates.watch(vertx).registerMetrics(metrics);
-                    metrics.functionCounter("https.handshakes.failed", "TLS handshakes of HTTP clients that did not finish", https::failedHandshakes);
+                    metrics.functionCounter(
+                            "https.handshakes.failed",
+                            "TLS handshakes of HTTP clients that did not finish",
+                            https::failedHandshakes);
                     return https;
                 });
     }

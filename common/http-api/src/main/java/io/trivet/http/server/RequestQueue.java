@@ -1,12 +1,12 @@
 package io.trivet.http.server;
 
-import java.util.EnumMap;
 import io.trivet.core.Scheduler;
 import io.trivet.core.StartLoop;
 import io.trivet.core.data.KeyState;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
