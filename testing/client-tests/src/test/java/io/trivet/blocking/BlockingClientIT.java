@@ -17,7 +17,6 @@ import io.trivet.api.TrivetException;
 import io.trivet.api.ViewOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
-import io.trivet.client.Lease;
 import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
