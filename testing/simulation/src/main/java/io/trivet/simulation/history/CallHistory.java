@@ -35,24 +35,14 @@ public final class CallHistory {
         calls.set(number, begun.withResult(result, result instanceof CallResult.Unknown ? RecordedCall.NEVER : now));
     }
 
-    public synchronized int size() {
-        return calls.size();
-    }
-
     /** Returns the calls in the order in which they began. */
     public synchronized List<RecordedCall> calls() {
         return List.copyOf(calls);
     }
 
-    /** Writes one call per line. {@link #load} skips lines that start with #. */
+    /** Writes one call per line. */
     public void save(Path file) throws IOException {
         Files.write(file, calls().stream().map(CallFormat::format).toList());
     }
 
-    public static List<RecordedCall> load(Path file) throws IOException {
-        return Files.readAllLines(file).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(CallFormat::parse)
-                .toList();
-    }
 }

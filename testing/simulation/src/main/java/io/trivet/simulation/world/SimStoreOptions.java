@@ -32,23 +32,11 @@ public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw
         return new SimStoreOptions(lanes, maxInFlight, writes, flaws);
     }
 
-    public SimStoreOptions unfenced() {
-        return with(Flaw.UNFENCED);
-    }
-
-    public SimStoreOptions readingUnfenced() {
-        return with(Flaw.READS_UNFENCED);
-    }
-
     public SimStoreOptions confirmingFromMemory() {
         return with(Flaw.CONFIRMS_FROM_MEMORY);
     }
 
-    public SimStoreOptions unsequenced() {
-        return with(Flaw.UNSEQUENCED);
-    }
-
-    private SimStoreOptions with(Flaw flaw) {
+    SimStoreOptions with(Flaw flaw) {
         return new SimStoreOptions(lanes, maxInFlight, maxBatch, Set.of(flaw));
     }
 

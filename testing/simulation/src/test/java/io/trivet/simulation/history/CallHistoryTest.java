@@ -1,5 +1,6 @@
 package io.trivet.simulation.history;
 
+import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -49,7 +50,8 @@ class CallHistoryTest {
                 new Operation.Action.Put(Bytes.of(new byte[] {0, ' ', ':', '%', ';', '#', -1}), "text/plain; x", 7);
         history.finish(begin(Bytes.utf8("# ä"), odd, 1), CallResult.seen(Bytes.EMPTY, RowStamp.NONE, 0), 9);
         history.save(file);
-        assertEquals(history.calls(), CallHistory.load(file));
-        assertEquals(calls, CallHistory.load(file).subList(0, 500));
+List<RecordedCall> loaded = Files.readAllLines(file).stream().map(CallParser::parse).toList();
+        assertEquals(history.calls(), loaded);
+        assertEquals(calls, loaded.subList(0, 500));
     }
 }

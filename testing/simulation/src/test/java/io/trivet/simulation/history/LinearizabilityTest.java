@@ -18,7 +18,7 @@ class LinearizabilityTest {
         List<RecordedCall> calls = new ArrayList<>();
         for (String line : lines) {
             String text = line.replaceAll("\\be([0-9]+)", "0.1.1#$1");
-            calls.add(CallFormat.parse(String.format("k 01890000-0000-7000-8000-%012d %s", calls.size(), text)));
+            calls.add(CallParser.parse(String.format("k 01890000-0000-7000-8000-%012d %s", calls.size(), text)));
         }
         return Linearizability.check(calls, limits);
     }

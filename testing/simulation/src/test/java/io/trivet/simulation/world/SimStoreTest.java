@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import io.trivet.simulation.world.SimStoreOptions.Flaw;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.promised;
 import static io.trivet.core.data.TestRows.write;
@@ -66,8 +67,8 @@ class SimStoreTest {
 
     @Test
     void eachFenceFlawBypassesItsCheck() {
-        SimStore unfenced = connected(defaults.unfenced());
-        SimStore reading = connected(defaults.readingUnfenced());
+        SimStore unfenced = connected(defaults.with(Flaw.UNFENCED));
+        SimStore reading = connected(defaults.with(Flaw.READS_UNFENCED));
         SimStore trusting = connected(defaults.confirmingFromMemory());
         connected(defaults);
         Future<?> commit = unfenced.commit(write(P, entry("a", 1, 1, "a")));
@@ -102,7 +103,7 @@ class SimStoreTest {
 
     @Test
     void anUnsequencedStoreCommitsAfterAFailedStatement() {
-        SimStore store = connected(defaults.unsequenced());
+        SimStore store = connected(defaults.with(Flaw.UNSEQUENCED));
         store.failNextCommit();
         List<Future<ReplicaStorage.CommitResult>> commits = commits(store, 5);
         run();
@@ -131,7 +132,7 @@ class SimStoreTest {
     @Test
     void lateStatementsOfABrokenConnectionAreFenced() {
         assertEquals(0, lateArrivals(defaults));
-        assertTrue(lateArrivals(defaults.unfenced()) > 10);
+        assertTrue(lateArrivals(defaults.with(Flaw.UNFENCED)) > 10);
     }
 
     private int lateArrivals(SimStoreOptions options) {
