@@ -91,11 +91,6 @@ final class PendingRequests {
                 : Optional.of(scheduler.schedule(checkIntervalMillis, this::checkTimeouts));
     }
 
-    void close() {
-        timer.ifPresent(Cancellable::cancel);
-        failWithoutResponse(pending -> true, "the local endpoint closed before the response arrived");
-    }
-
     /** One request that waits for its response. */
     static final class Entry {
         private final long correlationId;

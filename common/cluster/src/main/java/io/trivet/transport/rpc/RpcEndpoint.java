@@ -39,7 +39,7 @@ public final class RpcEndpoint {
     private final ChunkAssembler chunks;
     private final BatchWriter.SpareBuffers spareBuffers = new BatchWriter.SpareBuffers();
     private long lastId;
-    private boolean closed;
+    
 
     RpcEndpoint(
             RpcEndpointRegistry registry,
@@ -105,9 +105,6 @@ public final class RpcEndpoint {
     }
 
     private Optional<String> findRejection(Optional<RpcChannel> channel, RpcRequest request, long remainingMillis) {
-        if (closed) {
-            return Optional.of("the local endpoint is closed");
-        }
         if (remainingMillis <= 0) {
             return Optional.of("the deadline has passed");
         }
@@ -172,7 +169,7 @@ public final class RpcEndpoint {
     private void receiveBatch(byte[] bytes) {
 
         Optional<MessageBatch> decoded = decode(() -> MessageBatchCodec.decode(bytes));
-        if (decoded.isPresent() && !closed) {
+        if (decoded.isPresent()) {
             MessageBatch batch = decoded.get();
             flusher.onReceived(batch.from().address());
             long delayMillis =
@@ -195,9 +192,7 @@ public final class RpcEndpoint {
 
     /** Handles a batch from this node. Both endpoints share a clock, so the delay is exact. */
     void receiveLocal(MessageBatch batch) {
-        if (!closed) {
-            deliver(batch, scheduler.nowMillis() - batch.sentAtMillis());
-        }
+        deliver(batch, scheduler.nowMillis() - batch.sentAtMillis());
     }
 
     private void deliver(MessageBatch batch, long delayMillis) {
@@ -230,7 +225,7 @@ public final class RpcEndpoint {
     // ---------------------------------------------------------------- responses and channels
 
     boolean respond(MessageBatch.Sender to, MessageBatch.ResponseMessage reply) {
-        return !closed && flusher.addResponse(to, reply);
+        return flusher.addResponse(to, reply);
     }
 
     private Optional<RpcChannel> openChannel(String address) {
@@ -240,13 +235,7 @@ public final class RpcEndpoint {
                 : Optional.of(new RpcChannel(this, address, local));
     }
 
-    // ---------------------------------------------------------------- lifecycle and accessors
-
-    /** Stops sending and receiving, and fails all pending requests. */
-    public void close() {
-        closed = true;
-        pending.close();
-    }
+    // ---------------------------------------------------------------- accessors
 
     public String name() {
         return name;

@@ -30,7 +30,7 @@ public final class RpcEndpointRegistry {
     /**
      * Opens an endpoint for one event loop.
      *
-     * @param name can be used only once, even after the endpoint has closed
+     * @param name can be used only once
      * @param scheduler the event loop's scheduler; all endpoints of a node must share one clock
      * @param senderState supplies the state for each batch header; called on the event loop
      */

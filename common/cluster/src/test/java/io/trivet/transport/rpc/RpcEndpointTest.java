@@ -264,22 +264,6 @@ class RpcEndpointTest {
     // ---------------------------------------------------------------- lifecycle
 
     @Test
-    void aClosedEndpointNeitherSendsNorReceives() {
-        RpcTestEndpoint other = remoteNode.openEndpoint("lane0", handler);
-        Future<RpcResponse> waiting = caller.send(other, new RpcRequest.Ping());
-        other.send(caller, new RpcRequest.Ping());
-        network.advance(10);
-        caller.endpoint().close();
-        Future<RpcResponse> after = caller.send(other, new RpcRequest.Ping());
-        handler.responses.forEach(response -> response.complete(new RpcResponse.Ok()));
-        network.advance(10);
-
-        assertInstanceOf(RpcException.NoResponse.class, waiting.cause());
-        assertInstanceOf(RpcException.NotSent.class, after.cause());
-        assertEquals(3, network.batches.size());
-    }
-
-    @Test
     void endpointNamesAreUnique() {
         assertThrows(IllegalStateException.class, () -> localNode.openEndpoint("lane0", handler));
     }
