@@ -195,49 +195,15 @@ public final class ClusterConnection implements ClusterTransport {
         return environment.counters();
     }
 
-    /** Thread-safe totals over all sessions. */
-    public static final class Counters {
-        private final LongAdder sent = new LongAdder();
-        private final LongAdder received = new LongAdder();
-        private final LongAdder dropped = new LongAdder();
-        private final LongAdder sessions = new LongAdder();
-
-        void countSent() {
-            sent.increment();
-        }
-
-        void countReceived() {
-            received.increment();
-        }
-
-        void countDropped() {
-            dropped.increment();
-        }
-
-        void countSession() {
-            sessions.increment();
-        }
-
-        /** Messages handed to the event bus. */
-        public long sent() {
-            return sent.sum();
-        }
-
-        /** Messages handed to an inbox. */
-        public long received() {
-            return received.sum();
-        }
-
-        /**
-         * Messages that arrived after a freeze or after their session, had an unknown type, or found their inbox full.
-         */
-        public long dropped() {
-            return dropped.sum();
-        }
-
-        /** Sessions started. Each one after the first is a rejoin. */
-        public long sessions() {
-            return sessions.sum();
+    /**
+     * @param sent messages handed to the event bus
+     * @param received messages handed to an inbox
+     * @param dropped messages that came after a freeze or their session, had an unknown type, or found a full inbox
+     * @param sessions each session after the first is a rejoin
+     */
+    public record Counters(LongAdder sent, LongAdder received, LongAdder dropped, LongAdder sessions) {
+        Counters() {
+            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
         }
     }
 

@@ -100,7 +100,7 @@ final class ClusterSession {
         }
         try {
             context.runOnContext(turn -> task.run());
-            environment.counters().countSent();
+            environment.counters().sent().increment();
             return true;
         } catch (RejectedExecutionException closed) {
             return false;
@@ -159,12 +159,12 @@ final class ClusterSession {
         if (!(message.body() instanceof Buffer body)
                 || lifetime.hasEnded()
                 || environment.freezeDetector().hasUnreportedFreeze()) {
-            environment.counters().countDropped();
+            environment.counters().dropped().increment();
         } else if (body.length() > 0) {
             if (inbox.offer(body)) {
-                environment.counters().countReceived();
+                environment.counters().received().increment();
             } else {
-                environment.counters().countDropped();
+                environment.counters().dropped().increment();
             }
         }
     }

@@ -110,7 +110,7 @@ final class SessionSupervisor implements ProcessFreezeDetector.Listener {
     private void announce(ClusterSession joined) {
         failures = 0;
         rejoinFailureReported = false;
-        environment.counters().countSession();
+        environment.counters().sessions().increment();
         session = Optional.of(joined);
         long millis = environment.freezeDetector().runningMillis() - lifetime.startedAtMillis();
         // Hazelcast starts alone if no node answers, and also if all nodes refuse this node's certificate.

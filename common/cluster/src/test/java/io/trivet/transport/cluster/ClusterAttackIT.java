@@ -105,7 +105,7 @@ class ClusterAttackIT {
         assertEquals(GENUINE, INBOX.take());
         assertNull(INBOX.poll());
         assertTrue(TRAFFIC.tryAcquire(SENT.getAndSet(0), 30, TimeUnit.SECONDS));
-        assertEquals(2, victim.counters().sessions() + sender.counters().sessions());
+        assertEquals(2, victim.counters().sessions().sum() + sender.counters().sessions().sum());
     }
 
     @AfterAll

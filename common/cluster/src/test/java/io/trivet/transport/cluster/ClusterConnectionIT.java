@@ -194,7 +194,7 @@ final class ClusterConnectionIT {
         sender.send("trivet.n1." + first + ".main", Buffer.buffer("too late"));
         sender.send("trivet.n1." + second + ".main", HELLO);
         assertEquals(HELLO, next(endpoint), "messages to the previous session do not arrive");
-        assertEquals(2, receiver.counters().sessions());
+        assertEquals(2, receiver.counters().sessions().sum());
     }
 
     /** A node starts a new session after each long freeze, so anything that a session leaves behind adds up. */
