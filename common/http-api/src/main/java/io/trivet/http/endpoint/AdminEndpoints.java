@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.backend.AdminClient;
@@ -74,8 +75,7 @@ public final class AdminEndpoints {
 
     private static long parseMapVersion(String text) {
         if (!text.matches("[0-9]{1,18}")) {
-            throw new ProblemException(
-                    ProblemType.MALFORMED_PARAMETER, "'map_version' must be the integer that /v1/cluster shows.");
+            throw malformedParameter("'map_version' must be the integer that /v1/cluster shows.");
         }
         return Long.parseLong(text);
     }

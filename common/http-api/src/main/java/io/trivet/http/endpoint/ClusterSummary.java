@@ -42,9 +42,4 @@ final class ClusterSummary {
                 .count();
     }
 
-    static long replicaCount(ClusterMap map, int worker) {
-        return map.partitions().stream()
-                .filter(assignment -> assignment.config().isReplica(worker))
-                .count();
-    }
 }

@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
@@ -10,8 +11,6 @@ import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.EntityTags;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.ApiHeaders;
@@ -79,7 +78,7 @@ public final class KeyEndpoints {
             query.allowOnly(INCREMENT_PARAMETERS);
             return increment(request, INCREMENT);
         }
-        throw malformed("A POST to a key needs ?increment=1 or ?touch&ttl=60s. To store a value, use PUT.");
+        throw malformedParameter("A POST to a key needs ?increment=1 or ?touch&ttl=60s. To store a value, use PUT.");
     }
 
     /** Serves the short form {@code POST /v1/kv/{key}/increment?by=n}, for keys without a slash. */
@@ -94,7 +93,7 @@ public final class KeyEndpoints {
 
     private Future<ApiResponse> touch(ApiRequest request) {
         long ttlMillis = RequestFieldParser.ttlMillis(request.query())
-                .orElseThrow(() -> malformed("'touch' requires 'ttl', for example ?touch&ttl=60s."));
+                .orElseThrow(() -> malformedParameter("'touch' requires 'ttl', for example ?touch&ttl=60s."));
         return service.write(key(request), new Action.Touch(ttlMillis), request)
                 .map(receipt -> receipt.addHeadersWithEtag(ApiResponse.of(200)));
     }
@@ -137,7 +136,7 @@ public final class KeyEndpoints {
     private static boolean wantsAllAcks(QueryParameters query) {
         Optional<String> acks = query.get("acks");
         if (acks.isPresent() && !acks.get().equals("all")) {
-            throw malformed("'acks' must be 'all'. Omit it to wait for a majority of the replicas.");
+            throw malformedParameter("'acks' must be 'all'. Omit it to wait for a majority of the replicas.");
         }
         return acks.isPresent();
     }
@@ -153,15 +152,15 @@ public final class KeyEndpoints {
         String consistency = request.query().get("consistency").orElse("linearizable");
         if (consistency.equals("snapshot")) {
             if (onlyConflicts || request.query().has("limit") || request.query().has("after")) {
-                throw malformed("A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
+                throw malformedParameter("A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
                         + " Select fewer keys with 'prefix', 'start' and 'end'.");
             }
             return service.snapshot(request.caller(), span, asked.values(), service.timeoutMillis(request))
                     .map(items -> toResponse(items, Optional.empty(), asked.values()));
         } else if (!consistency.equals("linearizable")) {
-            throw malformed("The 'consistency' of a list must be linearizable or snapshot.");
+            throw malformedParameter("The 'consistency' of a list must be linearizable or snapshot.");
         } else if (onlyConflicts && !span.delimiter().isEmpty()) {
-            throw malformed("A search for conflicts cannot have a 'delimiter'.");
+            throw malformedParameter("A search for conflicts cannot have a 'delimiter'.");
         }
         // Workers send the versions only with the values. One request searches one page, which bounds its cost.
         ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
@@ -217,7 +216,4 @@ public final class KeyEndpoints {
         return RequestFieldParser.keyFromPath(request.pathVariable());
     }
 
-    private static ProblemException malformed(String detail) {
-        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
-    }
 }

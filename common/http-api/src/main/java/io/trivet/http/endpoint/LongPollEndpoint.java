@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import static io.trivet.http.server.Route.WAIT;
 
 import io.trivet.core.data.Bytes;
@@ -62,8 +63,7 @@ public final class LongPollEndpoint implements Endpoint {
     private Future<ApiResponse> await(ApiRequest request) {
         long millis = RequestFieldParser.waitMillis(request.query().get(WAIT).orElseThrow());
         if (request.query().get("consistency").filter("local"::equals).isPresent()) {
-            throw new ProblemException(
-                    ProblemType.MALFORMED_PARAMETER, "'wait' cannot be combined with consistency=local.");
+            throw malformedParameter("'wait' cannot be combined with consistency=local.");
         }
         Bytes key = keyOf.apply(request);
         request.caller().requireRead(key);

@@ -1,12 +1,11 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.ListParameters;
 import io.vertx.core.json.JsonArray;
@@ -64,8 +63,7 @@ public final class PartitionEndpoint {
             case "under_replicated" -> cluster.partitionHealth(map).underReplicated();
             case "unavailable" -> cluster.partitionHealth(map).unavailable();
             default ->
-                throw new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER, "'state' must be moving, under_replicated or unavailable.");
+                throw malformedParameter("'state' must be moving, under_replicated or unavailable.");
         };
     }
 
@@ -83,8 +81,7 @@ public final class PartitionEndpoint {
     private static int parseAfter(String text) {
         boolean digits = !text.isEmpty() && text.length() < 8 && text.chars().allMatch(c -> c >= '0' && c <= '9');
         if (!digits) {
-            throw new ProblemException(
-                    ProblemType.MALFORMED_PARAMETER, "'after' must be the 'next' value of the previous page.");
+            throw malformedParameter("'after' must be the 'next' value of the previous page.");
         }
         return Integer.parseInt(text);
     }

@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchCursor;
@@ -68,9 +69,7 @@ public final class WatchEndpoint implements Endpoint {
     }
 
     private static ProblemException invalidEventId() {
-        return new ProblemException(
-                ProblemType.MALFORMED_PARAMETER,
-                "The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
+        return malformedParameter("The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
     }
 
     static ProblemException cannotWatch() {

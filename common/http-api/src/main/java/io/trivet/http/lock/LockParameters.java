@@ -1,5 +1,6 @@
 package io.trivet.http.lock;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action.Acquire;
 import io.trivet.core.data.Operation.Action.OnLock;
@@ -29,7 +30,7 @@ public final class LockParameters {
 
     static String name(ApiRequest request) {
         if (request.pathVariable().isEmpty()) {
-            throw malformed("The lock needs a name, as in /v1/locks/nightly.");
+            throw malformedParameter("The lock needs a name, as in /v1/locks/nightly.");
         }
         return RequestFieldParser.keyFromPath(request.pathVariable()).text();
     }
@@ -41,7 +42,7 @@ public final class LockParameters {
     public static String prefix(Optional<String> given) {
         String prefix = given.orElse(DEFAULT_PREFIX);
         if (!prefix.endsWith("/")) {
-            throw malformed("'prefix' must end with a slash, as in shop/locks/.");
+            throw malformedParameter("'prefix' must end with a slash, as in shop/locks/.");
         }
         return prefix;
     }
@@ -51,7 +52,7 @@ public final class LockParameters {
                 .get(LEASE_ID)
                 .flatMap(RequestFieldParser::uuid)
                 .orElseThrow(() ->
-                        malformed("'lease_id' is required. Use the UUID that you got when you acquired the lock."));
+                        malformedParameter("'lease_id' is required. Use the UUID that you got when you acquired the lock."));
     }
 
     /**
@@ -67,7 +68,7 @@ public final class LockParameters {
                 .orElseGet(UUID::randomUUID);
         String owner = query.get("owner").orElse("");
         if (owner.length() > MAX_OWNER_CHARS) {
-            throw malformed("'owner' must have at most " + MAX_OWNER_CHARS + " characters.");
+            throw malformedParameter("'owner' must have at most " + MAX_OWNER_CHARS + " characters.");
         }
         return new Acquire(
                 leaseId,
@@ -80,7 +81,4 @@ public final class LockParameters {
                         .intValue());
     }
 
-    private static ProblemException malformed(String detail) {
-        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
-    }
 }

@@ -34,6 +34,10 @@ public final class ProblemException extends RuntimeException {
         this(type, detail, List.of(), new JsonObject());
     }
 
+    public static ProblemException malformedParameter(String detail) {
+        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
+    }
+
     public static boolean hasType(Throwable failure, ProblemType type) {
         return failure instanceof ProblemException problem && problem.type == type;
     }

@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +25,7 @@ public final class QueryParameters {
             String name = decode(equals < 0 ? part : part.substring(0, equals));
             String value = equals < 0 ? "" : decode(part.substring(equals + 1));
             if (!part.isEmpty() && values.put(name, value) != null) {
-                throw new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER, "The query parameter '" + name + "' must appear only once.");
+                throw malformedParameter("The query parameter '" + name + "' must appear only once.");
             }
         }
         return new QueryParameters(values);
@@ -35,9 +35,7 @@ public final class QueryParameters {
     private static String decode(String raw) {
         return StrictDecoding.percentDecode(raw.replace('+', ' '))
                 .flatMap(StrictDecoding::decodeUtf8)
-                .orElseThrow(() -> new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER,
-                        "The query must be percent-encoded UTF-8. Write %25 for a literal '%'."));
+                .orElseThrow(() -> malformedParameter("The query must be percent-encoded UTF-8. Write %25 for a literal '%'."));
     }
 
     public boolean has(String name) {

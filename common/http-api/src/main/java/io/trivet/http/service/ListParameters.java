@@ -1,11 +1,10 @@
 package io.trivet.http.service;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.KeyListing;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.server.StrictDecoding;
 import java.util.Arrays;
@@ -34,7 +33,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         Bytes start = keyPart(query, "start");
         Bytes end = keyPart(query, "end");
         if (!end.isEmpty() && start.compareTo(end) > 0) {
-            throw malformed("'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
+            throw malformedParameter("'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
         }
         Bytes prefix = Bytes.utf8(query.get("prefix").orElse(""));
         return new KeySpan(prefix, start, end, flag(query, "reverse"), keyPart(query, "delimiter"), Bytes.EMPTY);
@@ -44,7 +43,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
     private static Bytes keyPart(QueryParameters query, String name) {
         Bytes bytes = Bytes.utf8(query.get(name).orElse(""));
         if (query.has(name) && (bytes.isEmpty() || bytes.length() > RequestFieldParser.MAX_KEY_BYTES)) {
-            throw malformed("'" + name + "' must have 1 to " + RequestFieldParser.MAX_KEY_BYTES + " bytes.");
+            throw malformedParameter("'" + name + "' must have 1 to " + RequestFieldParser.MAX_KEY_BYTES + " bytes.");
         }
         return bytes;
     }
@@ -68,7 +67,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
             }
             throw new IllegalArgumentException("not a page token");
         } catch (IllegalArgumentException noToken) {
-            throw malformed("'after' must be the 'next' value of the previous page.");
+            throw malformedParameter("'after' must be the 'next' value of the previous page.");
         }
     }
 
@@ -80,7 +79,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return switch (query.get(name).orElse("false")) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw malformed("'" + name + "' must be true or false.");
+            default -> throw malformedParameter("'" + name + "' must be true or false.");
         };
     }
 
@@ -107,7 +106,4 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         }
     }
 
-    private static ProblemException malformed(String detail) {
-        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
-    }
 }

@@ -1,5 +1,6 @@
 package io.trivet.http.service;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -120,9 +121,7 @@ public record ReadResponse(
                 case "session", "causal" -> SESSION;
                 case "local" -> LOCAL;
                 default ->
-                    throw new ProblemException(
-                            ProblemType.MALFORMED_PARAMETER,
-                            "'consistency' must be linearizable, session, causal or local.");
+                    throw malformedParameter("'consistency' must be linearizable, session, causal or local.");
             };
         }
 

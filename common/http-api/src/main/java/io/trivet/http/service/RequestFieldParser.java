@@ -1,5 +1,6 @@
 package io.trivet.http.service;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Operation.Action.OnLock;
@@ -81,7 +82,7 @@ public final class RequestFieldParser {
     public static Action increment(
             Optional<Long> by, Optional<Long> ttlMillis, Optional<Long> max, Optional<Long> min) {
         if (min.isPresent() && max.isPresent() && min.get() > max.get()) {
-            throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'min' must not be above 'max'.");
+            throw malformedParameter("'min' must not be above 'max'.");
         }
         return new Action.Increment(
                 by.orElse(1L),
@@ -127,15 +128,13 @@ public final class RequestFieldParser {
         String rule = min == Long.MIN_VALUE
                 ? "a 64-bit decimal integer, such as 1 or -5"
                 : "an integer between " + min + " and " + max;
-        throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'" + name + "' must be " + rule + ".");
+        throw malformedParameter("'" + name + "' must be " + rule + ".");
     }
 
     private static long parseDuration(String name, String text, long min, long max, String range) {
         long millis = sumOfParts(text, max);
         if (millis < min || millis > max) {
-            throw new ProblemException(
-                    ProblemType.MALFORMED_PARAMETER,
-                    "'" + name + "' must be one or more integers with a unit (ms, s, m, h or d), " + range + ".");
+            throw malformedParameter("'" + name + "' must be one or more integers with a unit (ms, s, m, h or d), " + range + ".");
         }
         return millis;
     }
