@@ -2,11 +2,8 @@ package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.auth.AuthSettings;
 import io.trivet.auth.Authenticator;
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Access;
-import io.trivet.http.backend.WatchSettings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -19,11 +16,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the checks of the Host header, the Origin header and the token. */
 class AccessGuardTest {
     private static final HttpTestServer SERVER = new HttpTestServer(
-            HttpApiSettings.DEFAULTS.with(new Access(AuthSettings.DEFAULTS, "node", List.of("Trivet.example"))));
+            TestSettings.withHost("Trivet.example"));
     private static final String TOKEN = "s3cret-token";
     private static final HttpTestServer LOCKED = new HttpTestServer(
-            HttpApiSettings.DEFAULTS.with(new Access(AuthSettings.DEFAULTS, "node", List.of(Access.ANY_HOST))),
-            WatchSettings.DEFAULTS,
+            TestSettings.withHost(Access.ANY_HOST),
+            TestSettings.WATCH,
             new Authenticator(Optional.of(TOKEN), Optional.empty(), Optional.empty(), () -> 0));
 
     @AfterAll

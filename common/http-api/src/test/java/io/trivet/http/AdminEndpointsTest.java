@@ -11,8 +11,6 @@ import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.AdminClient;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -297,7 +295,7 @@ class AdminEndpointsTest {
     @Test
     void requiresTheConfiguredToken() {
         Authenticator locked = new Authenticator(Optional.of("s3cret"), Optional.empty(), Optional.empty(), () -> 0);
-        try (HttpTestServer server = new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, locked)) {
+        try (HttpTestServer server = new HttpTestServer(TestSettings.API, TestSettings.WATCH, locked)) {
             server.post("/v1/rebalance").problem(401, "unauthenticated");
             server.delete("/v1/workers/w1").problem(401, "unauthenticated");
             server.post("/v1/rebalance", "Authorization: Bearer s3cret").is(202);

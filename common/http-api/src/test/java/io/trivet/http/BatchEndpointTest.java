@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.http.InMemoryWorkers.Behavior;
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Sizes;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@code POST /v1/batch}. */
 class BatchEndpointTest {
     private static final HttpTestServer SERVER =
-            new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Sizes(1_000, 200_000, 1_000, 16 << 10, 16 << 10)));
+            new HttpTestServer(TestSettings.with(new Sizes(1_000, 200_000, 1_000, 16 << 10, 16 << 10)));
 
     @AfterAll
     static void close() {

@@ -20,8 +20,6 @@ import io.trivet.auth.UsersJson;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.StoredUsers;
 import io.trivet.fixture.FixedValues;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +38,7 @@ final class ClusterUsersTest {
             new UserDirectory(List.of(EMERGENCY, entry(ADA), entry(CLIENT), entry(VIEWER)));
     private final Authenticator node =
             new Authenticator(Optional.of("shared"), Optional.of(() -> file), Optional.empty(), () -> 0);
-    private final HttpTestServer server = new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, node);
+    private final HttpTestServer server = new HttpTestServer(TestSettings.API, TestSettings.WATCH, node);
 
     @AfterEach
     void close() {

@@ -28,7 +28,7 @@ class ConnectionMemoryIT {
 
     @BeforeEach
     void open() {
-        server = start(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)));
+        server = start(TestSettings.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)));
     }
 
     @AfterEach

@@ -141,7 +141,7 @@ class FastPathTest {
     void onlyAnIdleConnectionTimesOut() {
         long idleNanos = TimeUnit.MILLISECONDS.toNanos(400);
         try (HttpTestServer impatient = new HttpTestServer(
-                HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 5_000, 5_000, 400)))) {
+                TestSettings.with(new HttpApiSettings.Timeouts(5_000, 5_000, 5_000, 400)))) {
             long start = System.nanoTime();
             try (RawHttpClient client = impatient.connect()) {
                 for (long lastSent = start; System.nanoTime() - start < 3 * idleNanos; ) {

@@ -11,8 +11,6 @@ import io.trivet.auth.TokenVerifier;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.data.Bytes;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.oidc.OidcVerifier;
 import io.trivet.oidc.TestOidcProvider;
@@ -54,8 +52,8 @@ final class HttpAuditTest {
         Authenticator authenticator =
                 new Authenticator(Optional.of("SECRET"), Optional.of(() -> users), Optional.of(verifier), () -> 0);
         server = new HttpTestServer(
-                HttpApiSettings.DEFAULTS,
-                WatchSettings.DEFAULTS,
+                TestSettings.API,
+                TestSettings.WATCH,
                 authenticator,
                 Optional.empty(),
                 Optional.of(auditor));

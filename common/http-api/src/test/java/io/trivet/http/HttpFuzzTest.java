@@ -4,7 +4,6 @@ import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -32,7 +31,7 @@ class HttpFuzzTest {
     void malformedRequestsDoNoHarm() {
         ConcurrentHashMap<Integer, Integer> statuses = new ConcurrentHashMap<>();
         try (HttpTestServer server =
-                new HttpTestServer(HttpApiSettings.DEFAULTS.with(new Timeouts(5_000, 60, 60, 60_000)))) {
+                new HttpTestServer(TestSettings.with(new Timeouts(5_000, 60, 60, 60_000)))) {
             ForkJoinPool clients = new ForkJoinPool(CLIENTS);
             try {
                 clients.submit(() -> IntStream.range(0, requests())
@@ -54,7 +53,7 @@ class HttpFuzzTest {
     /** A proxy could take such bytes for part of the previous request (CVE-2026-50020). Empty lines are legal. */
     @Test
     void controlCharactersBeforeTheRequestLineAreRejected() {
-        try (HttpTestServer server = new HttpTestServer(HttpApiSettings.DEFAULTS)) {
+        try (HttpTestServer server = new HttpTestServer(TestSettings.API)) {
             IntStream.range(0, 128)
                     .filter(c -> Character.isISOControl(c) && c != '\r' && c != '\n')
                     .forEach(c -> {

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 class HttpOverloadTest {
     private static final int MAX_REQUESTS = 5;
     private static final int MAX_BYTES = 100_000;
-    private static final HttpTestServer SERVER = new HttpTestServer(HttpApiSettings.DEFAULTS
-            .with(new Capacity(MAX_REQUESTS, MAX_BYTES, 100))
-            .with(new Timeouts(5_000, 30_000, 200, 60_000)));
+    private static final HttpTestServer SERVER = new HttpTestServer(new HttpApiSettings(TestSettings.API.sizes(), new Capacity(MAX_REQUESTS, MAX_BYTES, 100), new Timeouts(5_000, 30_000, 200, 60_000), TestSettings.API.access()));
 
     @AfterAll
     static void close() {
@@ -98,7 +96,7 @@ class HttpOverloadTest {
 
     @Test
     void aListPassesSnapshotsThatWait() {
-        HttpApiSettings oneAtATime = HttpApiSettings.DEFAULTS.with(new Capacity(1, 16 << 20, 100));
+        HttpApiSettings oneAtATime = TestSettings.with(new Capacity(1, 16 << 20, 100));
         byte[] snapshot = HttpTestServer.request("GET", "/v1/kv?consistency=snapshot&timeout=30s", new byte[0]);
         try (HttpTestServer server = new HttpTestServer(oneAtATime);
                 RawHttpClient first = server.connect();

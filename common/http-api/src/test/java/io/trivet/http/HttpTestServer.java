@@ -60,11 +60,11 @@ final class HttpTestServer implements AutoCloseable {
     private RawHttpClient client;
 
     HttpTestServer() {
-        this(HttpApiSettings.DEFAULTS);
+        this(TestSettings.API);
     }
 
     HttpTestServer(HttpApiSettings settings) {
-        this(settings, WatchSettings.DEFAULTS);
+        this(settings, TestSettings.WATCH);
     }
 
     HttpTestServer(HttpApiSettings settings, WatchSettings watch) {

@@ -2,13 +2,11 @@ package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.auth.AuthSettings;
 import io.trivet.auth.Authenticator;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;
 import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.HttpsSettings.ClientCertificates;
@@ -48,16 +46,16 @@ abstract class HttpsFixture {
     HttpTestServer startServer(HttpApiSettings settings) {
         https = load(AUTHORITY.node("w1"), "server");
         HttpApiSettings.Access access = new HttpApiSettings.Access(
-                AuthSettings.DEFAULTS,
+                TestSettings.API.access().auth(),
                 CertificateProfile.NODE_NAME,
                 List.of(),
                 clientCertificates == ClientCertificates.REQUIRED);
-        server = new HttpTestServer(settings.with(access), WatchSettings.DEFAULTS, authenticator, Optional.of(https));
+        server = new HttpTestServer(new HttpApiSettings(settings.sizes(), settings.capacity(), settings.timeouts(), access), TestSettings.WATCH, authenticator, Optional.of(https));
         return server;
     }
 
     void startServer() {
-        startServer(HttpApiSettings.DEFAULTS);
+        startServer(TestSettings.API);
     }
 
     @AfterEach

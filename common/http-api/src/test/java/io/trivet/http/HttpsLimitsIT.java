@@ -57,7 +57,7 @@ class HttpsLimitsIT extends HttpsFixture {
 
     @Test
     void unfinishedHandshakesCountAsConnections() throws IOException {
-        startServer(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Capacity(10, 1 << 20, 2)));
+        startServer(TestSettings.with(new HttpApiSettings.Capacity(10, 1 << 20, 2)));
         server.get("/health/live").is(200);
         try (RawHttpClient stalled = stallAfter(clientHello())) {
             assertFalse(stalled.isClosedByServer());

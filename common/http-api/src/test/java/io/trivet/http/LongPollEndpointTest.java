@@ -3,9 +3,7 @@ package io.trivet.http;
 import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
-import io.trivet.http.backend.WatchSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +15,7 @@ import org.junit.jupiter.api.Test;
 class LongPollEndpointTest {
     /** Admits one request at a time, which shows that long polls take no slot. */
     private static final HttpTestServer SERVER = new HttpTestServer(
-            new HttpApiSettings(
-                    HttpApiSettings.DEFAULTS.sizes(),
-                    new Capacity(1, 64 << 20, 100),
-                    HttpApiSettings.DEFAULTS.timeouts(),
-                    HttpApiSettings.Access.DEFAULTS),
-            WatchSettings.DEFAULTS);
+            TestSettings.with(new Capacity(1, 64 << 20, 100)), TestSettings.WATCH);
 
     @AfterAll
     static void close() {

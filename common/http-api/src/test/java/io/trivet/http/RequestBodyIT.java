@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestBodyIT {
     private static final int MAX = 200_000;
     private static final HttpApiSettings SETTINGS =
-            HttpApiSettings.DEFAULTS.with(new Sizes(MAX, MAX, MAX, 16 << 10, 16 << 10));
+            TestSettings.with(new Sizes(MAX, MAX, MAX, 16 << 10, 16 << 10));
     private static final HttpTestServer SERVER = new HttpTestServer(SETTINGS);
     /** For tests that wait for a timeout. */
     private static final HttpTestServer SHORT_TIMEOUTS =

@@ -14,8 +14,6 @@ import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.topology.StoredUsers;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +39,7 @@ final class RoutePermissionsTest {
     private static final Authenticator AUTHENTICATOR =
             new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0);
     private static final HttpTestServer SERVER =
-            new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, AUTHENTICATOR);
+            new HttpTestServer(TestSettings.API, TestSettings.WATCH, AUTHENTICATOR);
     private static final Map<Bytes, KeyState> STORED = new HashMap<>();
 
     /** Each line has a rule, a method, a target and an optional body. */

@@ -26,7 +26,7 @@ class SlowReaderIT {
 
     @Test
     void largeAnswersAreRefusedAboveTheBudgetWhileSmallOnesAreServed() {
-        try (HttpTestServer server = start(HttpApiSettings.DEFAULTS)) {
+        try (HttpTestServer server = start(TestSettings.API)) {
             server.put("/v1/kv/large", VALUE).is(201);
             List<RawHttpClient> slow = IntStream.range(0, 12)
                     .mapToObj(i -> askWithoutReading(server))
@@ -42,7 +42,7 @@ class SlowReaderIT {
     @Test
     void aClientThatDoesNotReadLosesItsAnswerAfterTheContentTimeout() {
         try (HttpTestServer server =
-                start(HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
+                start(TestSettings.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
             server.put("/v1/kv/large", VALUE).is(201);
             try (RawHttpClient slow = askWithoutReading(server)) {
                 awaitThat(() -> server.metric("http.connections.held.bytes") > 5 * MIB);
@@ -54,7 +54,7 @@ class SlowReaderIT {
 
     @Test
     void aBatchGivesWayToSingleValues() {
-        try (HttpTestServer server = start(HttpApiSettings.DEFAULTS);
+        try (HttpTestServer server = start(TestSettings.API);
                 RawHttpClient batch = server.connect()) {
             server.memory.reserve(20 * MIB);
             batch.send("POST /v1/batch HTTP/1.1\r\nHost: localhost\r\nContent-Length: 8000000\r\n\r\n")

@@ -10,7 +10,6 @@ import io.trivet.auth.Authenticator;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.UserDirectory;
 import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.server.Route;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -40,8 +39,8 @@ final class StalledClientsIT {
     private static final String COOKIE = "Cookie: " + "c".repeat(8_000);
     private static final UserDirectory USERS = SampleUsers.directory(SampleUsers.ALL);
     private static final HttpTestServer SERVER = new HttpTestServer(
-            HttpApiSettings.DEFAULTS,
-            WatchSettings.DEFAULTS,
+            TestSettings.API,
+            TestSettings.WATCH,
             new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0));
 
     private static final long MEMORY_AT_START = memoryInUse();
@@ -170,7 +169,7 @@ final class StalledClientsIT {
     @Test
     void aHealthCheckGetsThroughWhenAllConnectionsAreTaken() {
         try (HttpTestServer small = new HttpTestServer(
-                        HttpApiSettings.DEFAULTS.with(new HttpApiSettings.Capacity(10, 64 * MIB, 20)));
+                        TestSettings.with(new HttpApiSettings.Capacity(10, 64 * MIB, 20)));
                 StalledClients users = new StalledClients(small, 19)) {
             users.send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]));
 

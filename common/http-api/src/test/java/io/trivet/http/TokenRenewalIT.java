@@ -11,8 +11,6 @@ import io.trivet.auth.StoredToken;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UsersJson;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.trivet.settings.Configuration;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -43,7 +41,7 @@ final class TokenRenewalIT {
         NodeAuthentication node = new NodeAuthentication(vertx, settings, Optional.empty());
         node.start("127.0.0.1", false).await(20, TimeUnit.SECONDS);
         try (HttpTestServer server =
-                new HttpTestServer(HttpApiSettings.DEFAULTS, WatchSettings.DEFAULTS, node.authenticator())) {
+                new HttpTestServer(TestSettings.API, TestSettings.WATCH, node.authenticator())) {
             put(server, "old").is(201);
             write(file, "old", "new");
             awaitThat(() -> {

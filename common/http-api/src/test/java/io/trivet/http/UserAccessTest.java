@@ -18,8 +18,6 @@ import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UserRole;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Route;
 import io.vertx.core.Future;
@@ -46,8 +44,8 @@ final class UserAccessTest {
     private static final AtomicLong CLOCK = new AtomicLong();
     private static final BlockingQueue<Promise<Identity>> VERIFICATIONS = new LinkedBlockingQueue<>();
     private static final HttpTestServer SERVER = new HttpTestServer(
-            HttpApiSettings.DEFAULTS,
-            WatchSettings.DEFAULTS,
+            TestSettings.API,
+            TestSettings.WATCH,
             new Authenticator(
                     Optional.empty(), Optional.of(USERS::get), Optional.of(UserAccessTest::verify), CLOCK::get));
 

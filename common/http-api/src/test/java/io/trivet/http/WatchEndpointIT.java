@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.watch.SampleEventIds;
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.WatchSettings;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the events of {@code GET /v1/watch}, and resuming a stream. */
 class WatchEndpointIT {
     private static final HttpTestServer SERVER =
-            new HttpTestServer(HttpApiSettings.DEFAULTS, new WatchSettings(3, 64 << 10, 300));
+            new HttpTestServer(TestSettings.API, new WatchSettings(3, 64 << 10, 300));
 
     @AfterAll
     static void close() {

@@ -37,10 +37,6 @@ public record Setting<T>(
         return new Setting<>(name, type, defaultText, defaultValue, true, description);
     }
 
-    public T requireDefault() {
-        return defaultValue.orElseThrow();
-    }
-
     public boolean isRequired() {
         return defaultValue.isEmpty();
     }

@@ -21,8 +21,6 @@ public record AuthSettings(
         Optional<OidcSettings> oidc,
         boolean off,
         boolean ignoredClientToken) {
-    public static final AuthSettings DEFAULTS =
-            new AuthSettings(Optional.empty(), Optional.empty(), Optional.empty(), false, false);
 
     /** Applies beyond loopback, because wrong tokens have no rate limit. */
     static final int MIN_TOKEN_CHARS = 16;

@@ -9,7 +9,6 @@ import io.trivet.settings.HttpsSettings;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
-import io.trivet.tls.DnsNames;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,23 +107,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                     IDLE_TIMEOUT),
             List.of(SIZES_FIT, BATCH_FITS_HEAP));
 
-    public static final HttpApiSettings DEFAULTS = new HttpApiSettings(
-            new Sizes(
-                    MAX_VALUE_SIZE.requireDefault().intValue(),
-                    MAX_BATCH_SIZE.requireDefault().intValue(),
-                    PAGE_BYTES,
-                    LINE_BYTES,
-                    HEADER_BYTES),
-            new Capacity(
-                    MAX_REQUESTS.requireDefault(),
-                    MAX_REQUEST_BYTES.requireDefault(),
-                    MAX_CONNECTIONS.requireDefault()),
-            new Timeouts(
-                    REQUEST_TIMEOUT.requireDefault().toMillis(),
-                    CONTENT_TIMEOUT.requireDefault().toMillis(),
-                    LINGER_MILLIS,
-                    IDLE_TIMEOUT.requireDefault().toMillis()),
-            Access.DEFAULTS);
 
     /**
      * Size limits in bytes.
@@ -134,9 +116,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param line limits the request line
      */
     public record Sizes(int value, int batch, int page, int line, int headers) {
-        public Sizes {
-            Check.that(value > 0 && batch > 0 && page > 0 && line > 0 && headers > 0, "sizes must be positive");
-        }
     }
 
     /**
@@ -146,11 +125,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param bytes counts request and response bodies
      */
     public record Capacity(int requests, long bytes, int connections, int connectionsPerAddress) {
-        public Capacity {
-            Check.that(
-                    requests > 0 && bytes > 0 && connections > 0 && connectionsPerAddress > 0,
-                    "limits must be positive");
-        }
 
         /** One address may hold half of the connections. */
         public Capacity(int requests, long bytes, int connections) {
@@ -170,11 +144,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param lingerMillis for discarding the body of a rejected request, so that the client can read the error
      */
     public record Timeouts(long requestMillis, long bodyMillis, long lingerMillis, long idleMillis) {
-        public Timeouts {
-            Check.that(
-                    requestMillis > 0 && bodyMillis > 0 && lingerMillis > 0 && idleMillis > 0,
-                    "times must be positive");
-        }
     }
 
     /**
@@ -185,7 +154,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      */
     public record Access(
             AuthSettings auth, String nodeCertificateName, List<String> hosts, boolean certificateRequired) {
-        public static final Access DEFAULTS = new Access(AuthSettings.DEFAULTS, DnsNames.DEFAULT_NODE_NAME, List.of());
 
         public static final String ANY_HOST = "*";
 
@@ -193,9 +161,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
             hosts = List.copyOf(hosts);
         }
 
-        public Access(AuthSettings auth, String nodeCertificateName, List<String> hosts) {
-            this(auth, nodeCertificateName, hosts, false);
-        }
 
         /** Also allows the names that this node advertises. */
         static Access of(HttpListenerSettings http, AuthSettings auth, String nodeCertificateName) {
@@ -237,28 +202,4 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                 sizes, capacity, timeouts, Access.of(http, AuthSettings.read(configuration), nodeCertificateName));
     }
 
-    public HttpApiSettings with(Sizes other) {
-        return new HttpApiSettings(other, capacity, timeouts, access);
-    }
-
-    public HttpApiSettings with(Capacity other) {
-        return new HttpApiSettings(sizes, other, timeouts, access);
-    }
-
-    public HttpApiSettings with(Timeouts other) {
-        return new HttpApiSettings(sizes, capacity, other, access);
-    }
-
-    public HttpApiSettings with(Access other) {
-        return new HttpApiSettings(sizes, capacity, timeouts, other);
-    }
-
-    /** A separate class, because a method of the outer record would cause a cycle in static initialization. */
-    private static final class Check {
-        static void that(boolean condition, String text) {
-            if (!condition) {
-                throw new IllegalArgumentException(text);
-            }
-        }
-    }
 }

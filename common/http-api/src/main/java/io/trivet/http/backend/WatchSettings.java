@@ -29,10 +29,6 @@ public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMil
     public static final SettingGroup GROUP =
             new SettingGroup("Watching", List.of(MAX_WATCHERS, WATCH_BACKLOG, WATCH_HEARTBEAT), List.of());
 
-    public static final WatchSettings DEFAULTS = new WatchSettings(
-            MAX_WATCHERS.requireDefault(),
-            WATCH_BACKLOG.requireDefault().intValue(),
-            WATCH_HEARTBEAT.requireDefault().toMillis());
 
     public static WatchSettings read(Configuration configuration) {
         return new WatchSettings(

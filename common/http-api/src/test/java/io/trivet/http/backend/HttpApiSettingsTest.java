@@ -25,12 +25,6 @@ class HttpApiSettingsTest {
     }
 
     @Test
-    void usesDefaults() {
-        HttpApiSettings read = read(Map.of());
-        assertEquals(HttpApiSettings.DEFAULTS, read.with(HttpApiSettings.Access.DEFAULTS));
-    }
-
-    @Test
     void allowsTheAdvertisedHost() {
         HttpApiSettings read = read(Map.of("TRIVET_HTTP_HOST", "0.0.0.0"));
         assertTrue(read.access().hosts().contains("worker-1"));
