@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the checks of the Host header, the Origin header and the token. */
 class AccessGuardTest {
-    private static final HttpTestServer SERVER = new HttpTestServer(
-            TestSettings.withHost("Trivet.example"));
+    private static final HttpTestServer SERVER = new HttpTestServer(TestSettings.withHost("Trivet.example"));
     private static final String TOKEN = "s3cret-token";
     private static final HttpTestServer LOCKED = new HttpTestServer(
             TestSettings.withHost(Access.ANY_HOST),

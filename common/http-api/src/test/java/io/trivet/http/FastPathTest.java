@@ -140,8 +140,8 @@ class FastPathTest {
     @Test
     void onlyAnIdleConnectionTimesOut() {
         long idleNanos = TimeUnit.MILLISECONDS.toNanos(400);
-        try (HttpTestServer impatient = new HttpTestServer(
-                TestSettings.with(new HttpApiSettings.Timeouts(5_000, 5_000, 5_000, 400)))) {
+        try (HttpTestServer impatient =
+                new HttpTestServer(TestSettings.with(new HttpApiSettings.Timeouts(5_000, 5_000, 5_000, 400)))) {
             long start = System.nanoTime();
             try (RawHttpClient client = impatient.connect()) {
                 for (long lastSent = start; System.nanoTime() - start < 3 * idleNanos; ) {

@@ -52,11 +52,7 @@ final class HttpAuditTest {
         Authenticator authenticator =
                 new Authenticator(Optional.of("SECRET"), Optional.of(() -> users), Optional.of(verifier), () -> 0);
         server = new HttpTestServer(
-                TestSettings.API,
-                TestSettings.WATCH,
-                authenticator,
-                Optional.empty(),
-                Optional.of(auditor));
+                TestSettings.API, TestSettings.WATCH, authenticator, Optional.empty(), Optional.of(auditor));
     }
 
     @AfterEach

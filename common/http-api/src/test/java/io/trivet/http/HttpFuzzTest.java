@@ -30,8 +30,7 @@ class HttpFuzzTest {
     @Test
     void malformedRequestsDoNoHarm() {
         ConcurrentHashMap<Integer, Integer> statuses = new ConcurrentHashMap<>();
-        try (HttpTestServer server =
-                new HttpTestServer(TestSettings.with(new Timeouts(5_000, 60, 60, 60_000)))) {
+        try (HttpTestServer server = new HttpTestServer(TestSettings.with(new Timeouts(5_000, 60, 60, 60_000)))) {
             ForkJoinPool clients = new ForkJoinPool(CLIENTS);
             try {
                 clients.submit(() -> IntStream.range(0, requests())

@@ -22,7 +22,11 @@ import org.junit.jupiter.api.Test;
 class HttpOverloadTest {
     private static final int MAX_REQUESTS = 5;
     private static final int MAX_BYTES = 100_000;
-    private static final HttpTestServer SERVER = new HttpTestServer(new HttpApiSettings(TestSettings.API.sizes(), new Capacity(MAX_REQUESTS, MAX_BYTES, 100), new Timeouts(5_000, 30_000, 200, 60_000), TestSettings.API.access()));
+    private static final HttpTestServer SERVER = new HttpTestServer(new HttpApiSettings(
+            TestSettings.API.sizes(),
+            new Capacity(MAX_REQUESTS, MAX_BYTES, 100),
+            new Timeouts(5_000, 30_000, 200, 60_000),
+            TestSettings.API.access()));
 
     @AfterAll
     static void close() {

@@ -50,7 +50,11 @@ abstract class HttpsFixture {
                 CertificateProfile.NODE_NAME,
                 List.of(),
                 clientCertificates == ClientCertificates.REQUIRED);
-        server = new HttpTestServer(new HttpApiSettings(settings.sizes(), settings.capacity(), settings.timeouts(), access), TestSettings.WATCH, authenticator, Optional.of(https));
+        server = new HttpTestServer(
+                new HttpApiSettings(settings.sizes(), settings.capacity(), settings.timeouts(), access),
+                TestSettings.WATCH,
+                authenticator,
+                Optional.of(https));
         return server;
     }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Tests long polls with {@code GET /v1/kv/{key}?wait=}. */
 class LongPollEndpointTest {
     /** Admits one request at a time, which shows that long polls take no slot. */
-    private static final HttpTestServer SERVER = new HttpTestServer(
-            TestSettings.with(new Capacity(1, 64 << 20, 100)), TestSettings.WATCH);
+    private static final HttpTestServer SERVER =
+            new HttpTestServer(TestSettings.with(new Capacity(1, 64 << 20, 100)), TestSettings.WATCH);
 
     @AfterAll
     static void close() {

@@ -168,8 +168,8 @@ final class StalledClientsIT {
 
     @Test
     void aHealthCheckGetsThroughWhenAllConnectionsAreTaken() {
-        try (HttpTestServer small = new HttpTestServer(
-                        TestSettings.with(new HttpApiSettings.Capacity(10, 64 * MIB, 20)));
+        try (HttpTestServer small =
+                        new HttpTestServer(TestSettings.with(new HttpApiSettings.Capacity(10, 64 * MIB, 20)));
                 StalledClients users = new StalledClients(small, 19)) {
             users.send(HttpTestServer.request("GET", "/v1/kv/a", new byte[0]));
 

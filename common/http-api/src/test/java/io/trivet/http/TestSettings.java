@@ -1,20 +1,24 @@
 package io.trivet.http;
 
-import java.util.Map;
-import java.util.List;
-import io.vertx.core.json.JsonObject;
-import io.trivet.tls.DnsNames;
-import io.trivet.settings.HttpListenerSettings;
-import io.trivet.settings.Configuration;
-import io.trivet.http.backend.WatchSettings;
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.auth.AuthSettings;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.backend.WatchSettings;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.HttpListenerSettings;
+import io.trivet.tls.DnsNames;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
 
 /** The default settings of the HTTP API, and variants of them. */
 public final class TestSettings {
-    private static final Configuration UNSET = Configuration.read(new JsonObject(), Map.of(), List.of(HttpApiSettings.GROUP, HttpListenerSettings.GROUP, AuthSettings.GROUP, WatchSettings.GROUP));
+    private static final Configuration UNSET = Configuration.read(
+            new JsonObject(),
+            Map.of(),
+            List.of(HttpApiSettings.GROUP, HttpListenerSettings.GROUP, AuthSettings.GROUP, WatchSettings.GROUP));
 
-    public static final HttpApiSettings API = HttpApiSettings.read(UNSET, HttpListenerSettings.read(UNSET, "127.0.0.1"), DnsNames.DEFAULT_NODE_NAME);
+    public static final HttpApiSettings API =
+            HttpApiSettings.read(UNSET, HttpListenerSettings.read(UNSET, "127.0.0.1"), DnsNames.DEFAULT_NODE_NAME);
     public static final WatchSettings WATCH = WatchSettings.read(UNSET);
 
     private TestSettings() {}

@@ -40,8 +40,7 @@ final class TokenRenewalIT {
                 AuthSettings.read(Configuration.read(json, Map.of(), List.of(AuthSettings.GROUP, OidcSettings.GROUP)));
         NodeAuthentication node = new NodeAuthentication(vertx, settings, Optional.empty());
         node.start("127.0.0.1", false).await(20, TimeUnit.SECONDS);
-        try (HttpTestServer server =
-                new HttpTestServer(TestSettings.API, TestSettings.WATCH, node.authenticator())) {
+        try (HttpTestServer server = new HttpTestServer(TestSettings.API, TestSettings.WATCH, node.authenticator())) {
             put(server, "old").is(201);
             write(file, "old", "new");
             awaitThat(() -> {

@@ -90,9 +90,11 @@ public final class ServerMetrics {
     private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
         connection.withCertificates(certificates -> certificates.registerMetrics(metrics));
         ClusterConnection.Counters counters = connection.counters();
-        metrics.functionCounter("cluster.joins", "Times that this node has joined the cluster", counters.sessions()::sum);
+        metrics.functionCounter(
+                "cluster.joins", "Times that this node has joined the cluster", counters.sessions()::sum);
         metrics.functionCounter("cluster.messages.sent", "Messages sent to other nodes", counters.sent()::sum);
-        metrics.functionCounter("cluster.messages.received", "Messages received from other nodes", counters.received()::sum);
+        metrics.functionCounter(
+                "cluster.messages.received", "Messages received from other nodes", counters.received()::sum);
         metrics.functionCounter(
                 "cluster.messages.dropped",
                 "Received messages that were dropped as late, malformed or too many",

@@ -39,7 +39,6 @@ public final class RpcEndpoint {
     private final ChunkAssembler chunks;
     private final BatchWriter.SpareBuffers spareBuffers = new BatchWriter.SpareBuffers();
     private long lastId;
-    
 
     RpcEndpoint(
             RpcEndpointRegistry registry,

@@ -105,7 +105,10 @@ class ClusterAttackIT {
         assertEquals(GENUINE, INBOX.take());
         assertNull(INBOX.poll());
         assertTrue(TRAFFIC.tryAcquire(SENT.getAndSet(0), 30, TimeUnit.SECONDS));
-        assertEquals(2, victim.counters().sessions().sum() + sender.counters().sessions().sum());
+        assertEquals(
+                2,
+                victim.counters().sessions().sum()
+                        + sender.counters().sessions().sum());
     }
 
     @AfterAll

@@ -107,7 +107,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
                     IDLE_TIMEOUT),
             List.of(SIZES_FIT, BATCH_FITS_HEAP));
 
-
     /**
      * Size limits in bytes.
      *
@@ -115,8 +114,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param page the approximate limit for the keys and values on one page of a listing
      * @param line limits the request line
      */
-    public record Sizes(int value, int batch, int page, int line, int headers) {
-    }
+    public record Sizes(int value, int batch, int page, int line, int headers) {}
 
     /**
      * The load that one node accepts at a time.
@@ -143,8 +141,7 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
      * @param bodyMillis for receiving a request body, and for sending a response body
      * @param lingerMillis for discarding the body of a rejected request, so that the client can read the error
      */
-    public record Timeouts(long requestMillis, long bodyMillis, long lingerMillis, long idleMillis) {
-    }
+    public record Timeouts(long requestMillis, long bodyMillis, long lingerMillis, long idleMillis) {}
 
     /**
      * Access rules.
@@ -160,7 +157,6 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         public Access {
             hosts = List.copyOf(hosts);
         }
-
 
         /** Also allows the names that this node advertises. */
         static Access of(HttpListenerSettings http, AuthSettings auth, String nodeCertificateName) {
@@ -201,5 +197,4 @@ public record HttpApiSettings(Sizes sizes, Capacity capacity, Timeouts timeouts,
         return new HttpApiSettings(
                 sizes, capacity, timeouts, Access.of(http, AuthSettings.read(configuration), nodeCertificateName));
     }
-
 }

@@ -29,7 +29,6 @@ public record WatchSettings(int maxWatchers, int backlogBytes, long heartbeatMil
     public static final SettingGroup GROUP =
             new SettingGroup("Watching", List.of(MAX_WATCHERS, WATCH_BACKLOG, WATCH_HEARTBEAT), List.of());
 
-
     public static WatchSettings read(Configuration configuration) {
         return new WatchSettings(
                 configuration.get(MAX_WATCHERS),

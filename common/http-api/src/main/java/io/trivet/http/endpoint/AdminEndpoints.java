@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.backend.AdminClient;

@@ -183,7 +183,7 @@ public final class ClusterEndpoints {
             map.worker(number)
                     .map(worker -> worker.state().name().toLowerCase(Locale.ROOT))
                     .ifPresent(state -> json.put("membership", state));
-            json.put("replicas", map.replicaCount( number))
+            json.put("replicas", map.replicaCount(number))
                     .put("map_voter", map.mapVoters().isReplica(number));
         });
     }

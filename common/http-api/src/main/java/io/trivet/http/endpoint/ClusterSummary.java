@@ -41,5 +41,4 @@ final class ClusterSummary {
                 .filter(assignment -> assignment.config().isJoint())
                 .count();
     }
-
 }

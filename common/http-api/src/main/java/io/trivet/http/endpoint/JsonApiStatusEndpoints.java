@@ -67,7 +67,7 @@ public final class JsonApiStatusEndpoints {
         Optional<ClusterMap> map = cluster.map();
         OptionalInt number = worker.node().number();
         return map.isPresent() && number.isPresent()
-                ? json.put("partitions", map.get().replicaCount( number.getAsInt()))
+                ? json.put("partitions", map.get().replicaCount(number.getAsInt()))
                 : json;
     }
 }

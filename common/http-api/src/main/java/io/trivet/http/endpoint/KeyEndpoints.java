@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
@@ -152,8 +153,9 @@ public final class KeyEndpoints {
         String consistency = request.query().get("consistency").orElse("linearizable");
         if (consistency.equals("snapshot")) {
             if (onlyConflicts || request.query().has("limit") || request.query().has("after")) {
-                throw malformedParameter("A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
-                        + " Select fewer keys with 'prefix', 'start' and 'end'.");
+                throw malformedParameter(
+                        "A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
+                                + " Select fewer keys with 'prefix', 'start' and 'end'.");
             }
             return service.snapshot(request.caller(), span, asked.values(), service.timeoutMillis(request))
                     .map(items -> toResponse(items, Optional.empty(), asked.values()));
@@ -215,5 +217,4 @@ public final class KeyEndpoints {
     public static Bytes key(ApiRequest request) {
         return RequestFieldParser.keyFromPath(request.pathVariable());
     }
-
 }

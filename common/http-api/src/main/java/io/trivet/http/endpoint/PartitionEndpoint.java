@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.http.backend.ClusterInfo;
@@ -62,8 +63,7 @@ public final class PartitionEndpoint {
             case "moving" -> all.filter(partition -> map.config(partition).isJoint());
             case "under_replicated" -> cluster.partitionHealth(map).underReplicated();
             case "unavailable" -> cluster.partitionHealth(map).unavailable();
-            default ->
-                throw malformedParameter("'state' must be moving, under_replicated or unavailable.");
+            default -> throw malformedParameter("'state' must be moving, under_replicated or unavailable.");
         };
     }
 

@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
@@ -54,12 +55,14 @@ public final class PrefixEndpoints {
         Bytes prefix = Bytes.utf8(request.query()
                 .get("prefix")
                 .filter(text -> !text.isEmpty())
-                .orElseThrow(() -> malformedParameter("'prefix' is required, and must not be empty. Nothing was changed.")));
+                .orElseThrow(
+                        () -> malformedParameter("'prefix' is required, and must not be empty. Nothing was changed.")));
         request.caller().require(prefix, new Action.Delete());
         Walk walk = new Walk(request, MAX_DELETED_KEYS);
         List<Bytes> bounds = List.of(walk.span.start(), walk.span.end());
         if (bounds.stream().anyMatch(bound -> !bound.isEmpty() && !bound.startsWith(prefix))) {
-            throw malformedParameter("'start' and 'end' must be whole keys that start with the prefix. Nothing was changed.");
+            throw malformedParameter(
+                    "'start' and 'end' must be whole keys that start with the prefix. Nothing was changed.");
         }
         return service.calls()
                 .withOperations(

@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchCursor;
@@ -69,7 +70,8 @@ public final class WatchEndpoint implements Endpoint {
     }
 
     private static ProblemException invalidEventId() {
-        return malformedParameter("The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
+        return malformedParameter(
+                "The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
     }
 
     static ProblemException cannotWatch() {

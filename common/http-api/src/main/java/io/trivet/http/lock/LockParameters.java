@@ -1,6 +1,7 @@
 package io.trivet.http.lock;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action.Acquire;
 import io.trivet.core.data.Operation.Action.OnLock;
@@ -51,8 +52,8 @@ public final class LockParameters {
         return request.query()
                 .get(LEASE_ID)
                 .flatMap(RequestFieldParser::uuid)
-                .orElseThrow(() ->
-                        malformedParameter("'lease_id' is required. Use the UUID that you got when you acquired the lock."));
+                .orElseThrow(() -> malformedParameter(
+                        "'lease_id' is required. Use the UUID that you got when you acquired the lock."));
     }
 
     /**
@@ -80,5 +81,4 @@ public final class LockParameters {
                         .orElse(0L)
                         .intValue());
     }
-
 }

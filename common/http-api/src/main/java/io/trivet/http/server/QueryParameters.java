@@ -1,6 +1,7 @@
 package io.trivet.http.server;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,8 @@ public final class QueryParameters {
     private static String decode(String raw) {
         return StrictDecoding.percentDecode(raw.replace('+', ' '))
                 .flatMap(StrictDecoding::decodeUtf8)
-                .orElseThrow(() -> malformedParameter("The query must be percent-encoded UTF-8. Write %25 for a literal '%'."));
+                .orElseThrow(() ->
+                        malformedParameter("The query must be percent-encoded UTF-8. Write %25 for a literal '%'."));
     }
 
     public boolean has(String name) {

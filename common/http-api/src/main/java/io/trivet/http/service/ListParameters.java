@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -33,7 +34,8 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         Bytes start = keyPart(query, "start");
         Bytes end = keyPart(query, "end");
         if (!end.isEmpty() && start.compareTo(end) > 0) {
-            throw malformedParameter("'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
+            throw malformedParameter(
+                    "'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
         }
         Bytes prefix = Bytes.utf8(query.get("prefix").orElse(""));
         return new KeySpan(prefix, start, end, flag(query, "reverse"), keyPart(query, "delimiter"), Bytes.EMPTY);
@@ -105,5 +107,4 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                             Optional.of(encodeToken(kept.get(limit - 1).key())));
         }
     }
-
 }

@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -120,8 +121,7 @@ public record ReadResponse(
                 case "linearizable" -> LINEARIZABLE;
                 case "session", "causal" -> SESSION;
                 case "local" -> LOCAL;
-                default ->
-                    throw malformedParameter("'consistency' must be linearizable, session, causal or local.");
+                default -> throw malformedParameter("'consistency' must be linearizable, session, causal or local.");
             };
         }
 

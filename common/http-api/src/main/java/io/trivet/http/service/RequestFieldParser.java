@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Operation.Action.OnLock;
@@ -134,7 +135,8 @@ public final class RequestFieldParser {
     private static long parseDuration(String name, String text, long min, long max, String range) {
         long millis = sumOfParts(text, max);
         if (millis < min || millis > max) {
-            throw malformedParameter("'" + name + "' must be one or more integers with a unit (ms, s, m, h or d), " + range + ".");
+            throw malformedParameter(
+                    "'" + name + "' must be one or more integers with a unit (ms, s, m, h or d), " + range + ".");
         }
         return millis;
     }

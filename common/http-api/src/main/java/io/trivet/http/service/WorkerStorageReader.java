@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.listing.KeyListing.Page;
@@ -39,7 +40,8 @@ public final class WorkerStorageReader {
                         ProblemType.UNAVAILABLE,
                         "This worker is not ready; /health/ready shows why."
                                 + " Retry later, or name another worker, for example with worker=w1.")
-                : malformedParameter("This node is a controller and stores no data. Name a worker, for example with worker=w1.");
+                : malformedParameter(
+                        "This node is a controller and stores no data. Name a worker, for example with worker=w1.");
     }
 
     Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {

@@ -90,5 +90,4 @@ final class CallFormat {
         }
         return text.toString();
     }
-
 }

@@ -44,5 +44,4 @@ public final class CallHistory {
     public void save(Path file) throws IOException {
         Files.write(file, calls().stream().map(CallFormat::format).toList());
     }
-
 }

@@ -1,6 +1,5 @@
 package io.trivet.simulation.history;
 
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,6 +10,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
 import io.trivet.simulation.history.RandomHistory.Mixture;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,8 @@ class CallHistoryTest {
                 new Operation.Action.Put(Bytes.of(new byte[] {0, ' ', ':', '%', ';', '#', -1}), "text/plain; x", 7);
         history.finish(begin(Bytes.utf8("# ä"), odd, 1), CallResult.seen(Bytes.EMPTY, RowStamp.NONE, 0), 9);
         history.save(file);
-List<RecordedCall> loaded = Files.readAllLines(file).stream().map(CallParser::parse).toList();
+        List<RecordedCall> loaded =
+                Files.readAllLines(file).stream().map(CallParser::parse).toList();
         assertEquals(history.calls(), loaded);
         assertEquals(calls, loaded.subList(0, 500));
     }

@@ -1,6 +1,5 @@
 package io.trivet.simulation.world;
 
-import io.trivet.simulation.world.SimStoreOptions.Flaw;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.promised;
 import static io.trivet.core.data.TestRows.write;
@@ -15,6 +14,7 @@ import io.trivet.core.data.Row;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.world.SimStoreOptions.Flaw;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
