@@ -41,7 +41,13 @@ final class LineageCollector {
     private final Promise<Void> result = Promise.promise();
     private final long mayBeAloneAt;
 
-    private LineageCollector(
+    /**
+     * @param ownLineage the lineage as last announced, so that reports about the current run never exceed it
+     * @param newestMap is read repeatedly, because workers may be replaced during the check
+     * @param declaredLost tells whether an operator has declared the worker with this identity lost
+     * @param mapWaitMillis how long to wait for a newer map if this one lists no other workers
+     */
+    LineageCollector(
             Supplier<DatabaseLineage> ownLineage,
             RpcEndpoint endpoint,
             Scheduler scheduler,
@@ -58,26 +64,10 @@ final class LineageCollector {
         this.mayBeAloneAt = scheduler.nowMillis() + mapWaitMillis;
     }
 
-    /**
-     * Succeeds when this worker may serve. Fails with {@link RejectedException} if it must not.
-     *
-     * @param ownLineage the lineage as last announced, so that reports about the current run never exceed it
-     * @param newestMap is read repeatedly, because workers may be replaced during the check
-     * @param declaredLost tells whether an operator has declared the worker with this identity lost
-     * @param mapWaitMillis how long to wait for a newer map if this one lists no other workers
-     */
-    static Future<Void> run(
-            Supplier<DatabaseLineage> ownLineage,
-            RpcEndpoint endpoint,
-            Scheduler scheduler,
-            AddressLookup directory,
-            Supplier<ClusterMap> newestMap,
-            Predicate<UUID> declaredLost,
-            long mapWaitMillis) {
-        LineageCollector collector = new LineageCollector(
-                ownLineage, endpoint, scheduler, directory, newestMap, declaredLost, mapWaitMillis);
-        collector.ask();
-        return collector.result.future();
+    /** Succeeds when this worker may serve. Fails with {@link RejectedException} if it must not. */
+    Future<Void> run() {
+        ask();
+        return result.future();
     }
 
     private List<WorkerInfo> workersToAsk() {

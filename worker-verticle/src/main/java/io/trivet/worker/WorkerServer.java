@@ -250,7 +250,7 @@ final class WorkerServer implements NodeServer, LineageSource {
         number = assignedNumber;
         membership.serveAs(number, settings.lanes());
         LOG.info("Asking other workers to verify that the database is not a backup or copy");
-        LineageCollector.run(
+        new LineageCollector(
                         state.commitCounter()::lineage,
                         gateway.endpoint(),
                         scheduler,
@@ -258,6 +258,7 @@ final class WorkerServer implements NodeServer, LineageSource {
                         () -> membership.maps().newest().orElseThrow(),
                         database -> declaredLost.contains(database),
                         settings.server().cluster().isAlone() ? 0 : LineageCollector.MAP_WAIT_MILLIS)
+                .run()
                 .onSuccess(confirmed -> {
                     LOG.info("Database verified. Serving partitions");
                     lineageConfirmed = true;

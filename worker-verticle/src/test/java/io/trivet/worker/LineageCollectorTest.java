@@ -55,14 +55,15 @@ final class LineageCollectorTest {
     }
 
     private Future<Void> startCheck() {
-        return LineageCollector.run(
-                () -> announced,
-                endpoint,
-                here.scheduler(),
-                new FakeDirectory(),
-                () -> newest,
-                identity -> declaredLost.contains(identity),
-                LineageCollector.MAP_WAIT_MILLIS);
+        return new LineageCollector(
+                        () -> announced,
+                        endpoint,
+                        here.scheduler(),
+                        new FakeDirectory(),
+                        () -> newest,
+                        identity -> declaredLost.contains(identity),
+                        LineageCollector.MAP_WAIT_MILLIS)
+                .run();
     }
 
     private Future<Void> runCheck() {

@@ -18,8 +18,8 @@ class RequestBodyIT {
     private static final HttpApiSettings SETTINGS = TestSettings.with(new Sizes(MAX, MAX, MAX, 16 << 10, 16 << 10));
     private static final HttpTestServer SERVER = new HttpTestServer(SETTINGS);
     /** For tests that wait for a timeout. */
-    private static final HttpTestServer SHORT_TIMEOUTS =
-            new HttpTestServer(new HttpApiSettings(SETTINGS.sizes(), SETTINGS.capacity(), new Timeouts(5_000, 300, 300, 60_000), SETTINGS.access()));
+    private static final HttpTestServer SHORT_TIMEOUTS = new HttpTestServer(new HttpApiSettings(
+            SETTINGS.sizes(), SETTINGS.capacity(), new Timeouts(5_000, 300, 300, 60_000), SETTINGS.access()));
 
     private static final String HEAD = "PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n";
 

@@ -150,11 +150,6 @@ public final class PostgresServer implements AutoCloseable {
         });
     }
 
-    public void restart() {
-        stop();
-        start();
-    }
-
     /** Sends SIGKILL to all processes of the server. */
     public void kill() {
         process().ifPresent(process -> process.kill(STOP_TIMEOUT));
@@ -188,10 +183,6 @@ public final class PostgresServer implements AutoCloseable {
 
     public boolean isRunning() {
         return process().isPresent();
-    }
-
-    public boolean isPaused() {
-        return process().filter(ProcessControl::isPaused).isPresent();
     }
 
     /** Returns the postmaster process if the server is running. */

@@ -52,7 +52,8 @@ class PostgresServerIT {
     @Test
     void keepsDataAndCredentialsAcrossRestarts() {
         PostgresAccess access = server.access();
-        server.restart();
+        server.stop();
+        server.start();
         assertEquals("plum", fruit());
         server.stopImmediately();
         assertFalse(server.isRunning());
@@ -79,11 +80,11 @@ class PostgresServerIT {
     void answersNothingWhilePausedAndEverythingAfterwards() {
         try (PostgresTestClient client = new PostgresTestClient(server.access())) {
             server.pause();
-            assertTrue(server.isPaused());
+            assertTrue(server.process().orElseThrow().isPaused());
             Future<String> answer = client.query("select name from fruit");
             assertFalse(answer.isComplete());
             server.unpause();
-            assertFalse(server.isPaused());
+            assertFalse(server.process().orElseThrow().isPaused());
             assertEquals("plum", PostgresTestClient.result(answer));
         }
     }

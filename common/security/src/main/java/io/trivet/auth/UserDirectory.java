@@ -50,10 +50,6 @@ public final class UserDirectory {
         return List.copyOf(byName.values());
     }
 
-    public Optional<User> byName(String name) {
-        return Optional.ofNullable(byName.get(name)).map(UserEntry::user);
-    }
-
     /** Returns the user with this subject, or else the first user with one of these groups. */
     public Optional<User> byOidcNames(String subject, Set<String> groups) {
         return Optional.ofNullable(bySubject.get(subject))

@@ -34,7 +34,8 @@ final class UsersJsonTest {
     void anOperatorWithAnEmptyListHasNoKeysEvenAfterARewrite() {
         UserDirectory users = parse(UsersJson.format(parseUser("'role':'operator','read':[]")));
         assertEquals(
-                Optional.of(new User("a", UserRole.OPERATOR, KeyPrefixes.NONE, KeyPrefixes.NONE)), users.byName("a"));
+                Optional.of(new User("a", UserRole.OPERATOR, KeyPrefixes.NONE, KeyPrefixes.NONE)),
+                users.entries().stream().map(UserEntry::user).findFirst());
     }
 
     @ParameterizedTest

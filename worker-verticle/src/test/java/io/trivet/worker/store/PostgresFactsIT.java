@@ -90,7 +90,8 @@ class PostgresFactsIT {
         assertEquals(id, facts(startOn("second")).serverId());
         database.sql("drop database second with (force)");
 
-        server.restart();
+        server.stop();
+        server.start();
         assertNotEquals(id, facts(worker).serverId());
     }
 

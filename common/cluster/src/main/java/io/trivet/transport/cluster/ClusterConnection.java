@@ -196,6 +196,8 @@ public final class ClusterConnection implements ClusterTransport {
     }
 
     /**
+     * Thread-safe totals over all sessions.
+     *
      * @param sent messages handed to the event bus
      * @param received messages handed to an inbox
      * @param dropped messages that came after a freeze or their session, had an unknown type, or found a full inbox

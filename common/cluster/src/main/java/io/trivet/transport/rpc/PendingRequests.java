@@ -1,7 +1,6 @@
 package io.trivet.transport.rpc;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.Scheduler.Cancellable;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcMetrics.Count;
@@ -23,7 +22,7 @@ final class PendingRequests {
     private final RpcMetrics metrics;
     private final Consumer<Runnable> guarded;
     private final Map<Long, Entry> byCorrelationId = new HashMap<>();
-    private Optional<Cancellable> timer = Optional.empty();
+    private boolean checkScheduled;
 
     PendingRequests(Scheduler scheduler, long checkIntervalMillis, RpcMetrics metrics, Consumer<Runnable> guarded) {
         this.scheduler = scheduler;
@@ -34,9 +33,7 @@ final class PendingRequests {
 
     Future<RpcResponse> add(Entry pending) {
         byCorrelationId.put(pending.correlationId(), pending);
-        if (timer.isEmpty()) {
-            timer = Optional.of(scheduler.schedule(checkIntervalMillis, this::checkTimeouts));
-        }
+        checkLater();
         return pending.promise().future();
     }
 
@@ -86,9 +83,15 @@ final class PendingRequests {
     private void checkTimeouts() {
         long now = scheduler.nowMillis();
         failWithoutResponse(pending -> pending.deadlineMillis() <= now, "timed out waiting for the response");
-        timer = byCorrelationId.isEmpty()
-                ? Optional.empty()
-                : Optional.of(scheduler.schedule(checkIntervalMillis, this::checkTimeouts));
+        checkScheduled = false;
+        checkLater();
+    }
+
+    private void checkLater() {
+        if (!checkScheduled && !byCorrelationId.isEmpty()) {
+            checkScheduled = true;
+            scheduler.schedule(checkIntervalMillis, this::checkTimeouts);
+        }
     }
 
     /** One request that waits for its response. */
