@@ -58,8 +58,7 @@ final class PostgresSupervisor {
         metrics.gauge(
                 "postgres.recent.crashes",
                 "Crashes and failed restarts of the worker's own PostgreSQL in the last 10 minutes",
-                recentCrashes,
-                AtomicInteger::get);
+                recentCrashes::get);
     }
 
     /** Blocks, and fails unless the directory is usable, and a PostgreSQL that fits it is installed. */

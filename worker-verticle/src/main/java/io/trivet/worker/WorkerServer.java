@@ -118,6 +118,8 @@ final class WorkerServer implements NodeServer, LineageSource {
     /** Completes once the HTTP port is open. The later steps may wait for PostgreSQL and for other nodes. */
     @Override
     public Future<Void> start() {
+        long laneCacheBytes = settings.tuning().consensus().limits().cache().packedBytes();
+        LOG.info(settings.memory().describe(laneCacheBytes * settings.lanes()));
         return membership.checkPorts().compose(free -> gateway.listen()).onSuccess(listening -> startPostgres());
     }
 
@@ -248,7 +250,7 @@ final class WorkerServer implements NodeServer, LineageSource {
         number = assignedNumber;
         membership.serveAs(number, settings.lanes());
         LOG.info("Asking other workers to verify that the database is not a backup or copy");
-        LineageCollector.run(
+        new LineageCollector(
                         state.commitCounter()::lineage,
                         gateway.endpoint(),
                         scheduler,
@@ -256,6 +258,7 @@ final class WorkerServer implements NodeServer, LineageSource {
                         () -> membership.maps().newest().orElseThrow(),
                         database -> declaredLost.contains(database),
                         settings.server().cluster().isAlone() ? 0 : LineageCollector.MAP_WAIT_MILLIS)
+                .run()
                 .onSuccess(confirmed -> {
                     LOG.info("Database verified. Serving partitions");
                     lineageConfirmed = true;

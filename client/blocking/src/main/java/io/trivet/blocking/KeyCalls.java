@@ -9,6 +9,7 @@ import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.Transaction;
+import io.trivet.client.impl.KeyUpdate;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +17,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** Starts the calls for keys. {@link Trivet} waits for them, and {@link AsyncTrivet} turns them into futures. */
 record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
@@ -69,6 +72,14 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
             throw new IllegalArgumentException(
                     "The value of " + subject + " is not JSON for " + as.type.getTypeName() + ".", failure);
         }
+    }
+
+    <T> KeyUpdate<T> newUpdate(Collection<String> keys, JsonType<T> type, Consumer<Map<String, T>> change) {
+        return new KeyUpdate<>(Set.copyOf(keys), entry -> parse(entry, type), this::encode, change, System.nanoTime());
+    }
+
+    <T> PendingCall<Optional<Map<String, T>>> write(KeyUpdate<T> update, Map<String, KeyValue> read) {
+        return runtime.start("update", "", client -> update.write(client, read));
     }
 
     PendingCall<Boolean> delete(String key, WriteOptions options) {

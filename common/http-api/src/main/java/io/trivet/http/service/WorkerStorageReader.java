@@ -1,5 +1,7 @@
 package io.trivet.http.service;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.listing.KeyListing.Page;
@@ -38,8 +40,7 @@ public final class WorkerStorageReader {
                         ProblemType.UNAVAILABLE,
                         "This worker is not ready; /health/ready shows why."
                                 + " Retry later, or name another worker, for example with worker=w1.")
-                : new ProblemException(
-                        ProblemType.MALFORMED_PARAMETER,
+                : malformedParameter(
                         "This node is a controller and stores no data. Name a worker, for example with worker=w1.");
     }
 
