@@ -1,7 +1,7 @@
 package io.trivet.cli;
 
-import io.vertx.core.json.JsonObject;
 import io.trivet.certs.CertsCommand;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -74,7 +74,9 @@ final class DevelopmentMode {
                 dataDir.equals(temporary)
                         ? "Its data is temporary, so fsync is off. To keep data, set TRIVET_DATA_DIR."
                         : "Its data is in " + dataDir + ".",
- value("CONSUL_PORT").filter(port -> !port.equals("off")).map(port -> "\nIt serves Consul's key-value API on port " + port + ".").orElse(""));
+                value("CONSUL_PORT")
+                        .map(port -> "\nIt serves Consul's key-value API on port " + port + ".")
+                        .orElse(""));
         out.flush();
     }
 

@@ -190,7 +190,7 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     private JsonObject readSettings() {
- JsonObject defaults = consul ? JsonObject.of("CONSUL_PORT", CONSUL_PORT) : new JsonObject();
+        JsonObject defaults = consul ? JsonObject.of("CONSUL_PORT", CONSUL_PORT) : new JsonObject();
         try {
             return settingsFile == null ? defaults : defaults.mergeIn(new JsonObject(Files.readString(settingsFile)));
         } catch (IOException e) {

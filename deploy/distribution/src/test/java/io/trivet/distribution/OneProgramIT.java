@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.fixture.Waits;
 import io.trivet.local.SingleWorkerCluster;
+import io.trivet.local.tools.LocalPorts;
 import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.OwnPostgres;
@@ -133,6 +135,20 @@ class OneProgramIT {
         node.destroy();
         assertExits(143, "", node);
         assertFalse(Files.exists(temporary));
+    }
+
+    @Test
+    void oneOptionOpensTheConsulPort() throws Exception {
+        assumeTrue(LocalPorts.isFree(8500));
+        Process node = start(0, "", "--consul");
+        await(() -> log(node).contains("Consul's key-value API on port 8500"));
+        assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
+        HttpRequest get = HttpRequest.newBuilder(URI.create("http://127.0.0.1:8500/v1/kv/plum?raw"))
+                .build();
+        assertEquals(
+                "ripe", client.send(get, HttpResponse.BodyHandlers.ofString()).body());
+        node.destroy();
+        assertExits(143, "", node);
     }
 
     private Process start(int port, String directory, String... options) throws IOException {

@@ -138,7 +138,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 overrides.controllers().orElse(controllers),
                 overrides.port().orElse(port),
                 overrides.tls().orElse(tls),
- overrides.consul().orElse(consul));
+                overrides.consul().orElse(consul));
     }
 
     ClusterSpec with(Workers newWorkers) {
@@ -173,7 +173,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 .put("controllers", controllers)
                 .put("port", port)
                 .put("tls", tls.text())
-.put("consul", consul);
+                .put("consul", consul);
     }
 
     static ClusterSpec fromJson(JsonObject json) {
@@ -186,7 +186,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 json.getInteger("controllers"),
                 json.getInteger("port"),
                 TlsMode.parse(Objects.requireNonNull(json.getString("tls"), "tls")),
-json.getBoolean("consul", false));
+                json.getBoolean("consul", false));
     }
 
     private static List<Integer> integers(JsonArray json) {
@@ -195,7 +195,11 @@ json.getBoolean("consul", false));
 
     /** The options of {@code up} that a cluster remembers. */
     record Overrides(
-            Optional<Integer> workers, Optional<Integer> controllers, Optional<Integer> port, Optional<TlsMode> tls, Optional<Boolean> consul) {
+            Optional<Integer> workers,
+            Optional<Integer> controllers,
+            Optional<Integer> port,
+            Optional<TlsMode> tls,
+            Optional<Boolean> consul) {
         static final Overrides NONE =
                 new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -206,7 +210,7 @@ json.getBoolean("consul", false));
                     controllers.orElse(defaults.controllers),
                     port.orElse(defaults.port),
                     tls.orElse(defaults.tls),
-consul.orElse(defaults.consul));
+                    consul.orElse(defaults.consul));
         }
     }
 

@@ -1,12 +1,12 @@
 package io.trivet.local;
 
-import java.util.Optional;
-import java.util.ArrayList;
 import io.trivet.controller.ControllerVerticle;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.settings.SettingGroup;
 import io.trivet.worker.WorkerVerticle;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
 record NodeSpec(Role role, int number, int httpPort, boolean https, boolean consul) {
@@ -66,7 +66,10 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
 
     /** Returns the node's URL, followed by that of its Consul port, if it has one. */
     String describeUrls() {
-        return url() + consulPort().map(port -> "  Consul API: " + LocalPorts.url(https, port)).orElse("");
+        return url()
+                + consulPort()
+                        .map(port -> "  Consul API: " + LocalPorts.url(https, port))
+                        .orElse("");
     }
 
     String url() {

@@ -77,7 +77,8 @@ record SitesReport(CommandContext context) {
                   curl '%2$s/v1/kv/shared/plum?versions'
 
                 Address one site:  %1$s pause w1 --site us
-                List all commands: %1$s help""".formatted(prefix, controllerOf("eu").url(), controllerOf("us").url()));
+                List all commands: %1$s help""".formatted(
+                        prefix, controllerOf("eu").url(), controllerOf("us").url()));
         terminal.println("Stop all sites:    " + (background ? prefix + " down" : "press Ctrl-C"));
     }
 

@@ -98,8 +98,8 @@ final class SitesStarter {
                 overrides.workers(),
                 Optional.empty(),
                 Optional.of(firstPort + names.indexOf(site) * PORT_STEP),
-Optional.empty(),
-overrides.consul());
+                Optional.empty(),
+                overrides.consul());
         return sites.directory(site).findSpec().map(saved -> saved.with(own)).orElseGet(() -> own.applyTo(SMALL_SITE));
     }
 

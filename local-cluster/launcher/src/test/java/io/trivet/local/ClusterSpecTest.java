@@ -1,6 +1,5 @@
 package io.trivet.local;
 
-import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,15 +35,15 @@ class ClusterSpecTest {
     @Test
     void keepsItsWorkersIfTheirCountIsRepeated() {
         ClusterSpec changed = with(SPEC.workers().without(2).plus(1));
-        ClusterSpec.Overrides overrides =
-                LocalCommandLineTest.overrides("--workers=4", "--port=9000");
+        ClusterSpec.Overrides overrides = LocalCommandLineTest.overrides("--workers=4", "--port=9000");
         assertEquals(List.of("c1", "w1", "w3", "w4", "w5"), names(changed.with(overrides)));
         assertEquals(9000, changed.with(overrides).port());
     }
 
     @Test
     void remembersConsulForNewWorkersAndOtherPorts() {
-        ClusterSpec started = LocalCommandLineTest.overrides("--consul", "--workers=1").applyTo(SPEC);
+        ClusterSpec started =
+                LocalCommandLineTest.overrides("--consul", "--workers=1").applyTo(SPEC);
         assertEquals(List.of(8500, 8501), consulPorts(started));
         ClusterSpec moved = ClusterSpec.fromJson(started.toJson())
                 .with(started.workers().plus(1))

@@ -112,7 +112,9 @@ class LocalCommandLineTest {
                 "1 to 99 workers, not 0", () -> overrides("--workers", "0").applyTo(ClusterSpec.DEFAULT));
         assertUsageError(
                 "0 to 9 controllers", () -> overrides("--controllers", "10").applyTo(ClusterSpec.DEFAULT));
-        assertUsageError("at most 5 controllers", () -> overrides("--controllers=6", "--consul").applyTo(ClusterSpec.DEFAULT));
+        assertUsageError(
+                "at most 5 controllers",
+                () -> overrides("--controllers=6", "--consul").applyTo(ClusterSpec.DEFAULT));
         assertUsageError("from 1024 to 44000", () -> overrides("--port", "80").applyTo(ClusterSpec.DEFAULT));
         assertUsageError("'kill' needs a NAME. A controller, worker or", () -> parse("kill"));
         assertUsageError("pg2. To start the whole cluster, use 'up'.", () -> parse("start"));

@@ -81,12 +81,15 @@ final class LocalSitesTest {
     void portsNeverCollide() {
         List<Integer> ports = new ArrayList<>();
         for (String site : sites.names()) {
-            ClusterSpec largest = sites.directory(site).readSpec().with(ClusterSpec.Workers.first(99)).with(LocalCommandLineTest.overrides("--consul"));
+            ClusterSpec largest = sites.directory(site)
+                    .readSpec()
+                    .with(ClusterSpec.Workers.first(99))
+                    .with(LocalCommandLineTest.overrides("--consul"));
             largest.nodes().forEach(node -> ports.addAll(node.ports()));
             ports.add(largest.faultServerPort());
             sites.linksOf(site).forEach(link -> ports.add(link.proxyPort()));
         }
         assertTrue(ports.contains(8999), "the last Consul port");
-assertEquals(ports.size(), Set.copyOf(ports).size());
+        assertEquals(ports.size(), Set.copyOf(ports).size());
     }
 }

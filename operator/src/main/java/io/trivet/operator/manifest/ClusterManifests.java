@@ -89,7 +89,10 @@ public final class ClusterManifests {
         ObjectNode values = values().set("selector", selector);
         if (cluster.servesConsul()) {
             // With a named target, the Service skips the pods that have not yet restarted with this port.
-            values.putObject("consulPort").put("name", "consul").put("port", CONSUL_PORT).put("targetPort", "consul");
+            values.putObject("consulPort")
+                    .put("name", "consul")
+                    .put("port", CONSUL_PORT)
+                    .put("targetPort", "consul");
         }
         return objects("client-service", values);
     }
