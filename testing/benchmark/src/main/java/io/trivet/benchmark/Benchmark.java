@@ -10,14 +10,16 @@ import io.trivet.benchmark.report.ComparisonChart;
 import io.trivet.benchmark.report.JsonResults;
 import io.trivet.benchmark.report.TextResults;
 import io.trivet.benchmark.system.BenchmarkContext;
+import io.trivet.benchmark.system.ConsulSystem;
 import io.trivet.benchmark.system.EtcdSystem;
 import io.trivet.benchmark.system.LocalTrivet;
 import io.trivet.benchmark.system.MachineInfo;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
 import io.trivet.benchmark.system.ThreeNodeTrivet;
 import io.trivet.benchmark.system.WorkDirectory;
-import io.trivet.benchmark.tools.EtcdProcess;
 import io.trivet.benchmark.tools.ExternalTool;
+import io.trivet.benchmark.tools.RaftProcess;
+import io.trivet.benchmark.tools.RaftProduct;
 import io.trivet.benchmark.tools.ResultFile;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
@@ -37,7 +39,8 @@ final class Benchmark {
     private final Cancellation cancellation;
 
     private final Map<Measurement, List<RoundResult>> rounds = new LinkedHashMap<>();
-    private Map<String, String> machine = Map.of();
+    private final Map<String, String> machine = new LinkedHashMap<>();
+    private final List<Subject> missing = new ArrayList<>();
 
     Benchmark(BenchmarkOptions options, Terminal terminal, Cancellation cancellation) {
         this.options = options;
@@ -50,9 +53,14 @@ final class Benchmark {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
             throw UserError.usage("Cannot read /proc to measure CPU time. The benchmark requires Linux.");
         }
+        machine.put("wrk", ExternalTool.version("wrk", "wrk"));
+        if (!options.trivetOnly()) {
+            findOrSkip("etcd", RaftProduct.ETCD, Subject.OF_ETCD);
+            findOrSkip("consul", RaftProduct.CONSUL, List.of(Subject.CONSUL, Subject.TRIVET_CONSUL));
+        }
         try {
-            if (options.plan().count() > 0) {
-                measure(options.plan());
+            if (options.plan(missing).count() > 0) {
+                measure(options.plan(missing));
             }
             // This cluster runs alone, because even its idle nodes would take CPU time from the others.
             if (options.includesLocal()) {
@@ -69,7 +77,8 @@ final class Benchmark {
         try (WorkDirectory directory = WorkDirectory.createIn(options.location().dataDirectory());
                 BenchmarkContext context = BenchmarkContext.open(directory, terminal, cancellation);
                 RunningSystems systems = new RunningSystems()) {
-            recordMachine(directory);
+            MachineInfo.collect(directory).forEach(machine::putIfAbsent);
+            machine.put("node memory", RaftProcess.NODE_MEMORY);
             startSystems(systems, plan.subjects(), context);
             BenchmarkRun run = new BenchmarkRun(systems, context, this::addRound);
             context.println("Running %d measurements, each in %d rounds of %d s. First data set: %s."
@@ -85,7 +94,8 @@ final class Benchmark {
     private void startSystems(RunningSystems systems, Set<Subject> subjects, BenchmarkContext context) {
         context.showProgress("Starting the systems");
         int port = options.location().port();
-        systems.startIfNeeded(subjects, Subject.OF_ETCD, () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
+        systems.startIfNeeded(subjects, Subject.OF_ETCD, () -> new EtcdSystem(context, RaftProcess.DEFAULT_NODES));
+        systems.startIfNeeded(subjects, List.of(Subject.CONSUL), () -> new ConsulSystem(context));
         systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> ThreeNodeTrivet.start(context, port));
         systems.startIfNeeded(
                 subjects,
@@ -93,18 +103,13 @@ final class Benchmark {
                 () -> LocalTrivet.start(context, port, LocalTrivet.DEFAULT_WORKERS));
     }
 
-    /** Also fails early if a required program is missing. */
-    private void recordMachine(WorkDirectory directory) {
-        if (!machine.isEmpty()) {
-            return;
+    private void findOrSkip(String program, RaftProduct product, List<Subject> subjects) {
+        try {
+            machine.put(program, product.version());
+        } catch (UserError notInstalled) {
+            terminal.println("To measure " + program + " too, put it on the PATH. " + notInstalled.getMessage());
+            missing.addAll(subjects);
         }
-        Map<String, String> facts = MachineInfo.collect(directory);
-        facts.put("node memory", EtcdProcess.NODE_MEMORY);
-        facts.put("wrk", ExternalTool.version("wrk", "wrk"));
-        if (!options.trivetOnly()) {
-            facts.put("etcd", EtcdProcess.version());
-        }
-        machine = facts;
     }
 
     private void addRound(Measurement measurement, RoundResult round) {

@@ -4,6 +4,7 @@ import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
 import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.DataSet;
+import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.tools.Checkout;
 import io.trivet.benchmark.tools.ClusterLocation;
@@ -23,13 +24,13 @@ import picocli.CommandLine.ScopeType;
 
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """
-                %nCompares three nodes of Trivet with three nodes of etcd, with 2 GiB for each node. Both use the \
+                %nCompares three nodes of Trivet with three of etcd and of Consul, with 2 GiB for each node. All use the \
                 same disk and are measured in turn. The report shows the median of the rounds. All processes and \
                 their data are removed afterwards.
 
-                Without options, the benchmark runs all workloads except mix, which takes about 45 minutes.
-                """, footer = """
-                %nRequires Linux and the Debian packages wrk and etcd-server.
+                Without options, the benchmark runs all workloads except mix, which takes about 45 minutes without Consul.
+        """, footer = """
+                %nRequires Linux and wrk. The programs etcd and consul are left out unless they are on the PATH.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
 final class BenchmarkOptions {
     private static final String LOCAL = "local";
@@ -43,7 +44,7 @@ final class BenchmarkOptions {
 
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = """
             Run only these workloads:
-            put, get: single operations on random keys;
+            put, get: single operations on random keys, also with Consul and with Trivet's CONSUL_PORT;
             mix: half gets and half puts, on random keys;
             skewed: the same, but a few keys get most requests;
             hot: increments of one key;
@@ -54,7 +55,7 @@ final class BenchmarkOptions {
             local: puts and gets on 10,000 keys, in the cluster of deploy/local.""")
     private Set<String> only = new LinkedHashSet<>();
 
-    @Option(names = "--trivet-only", description = "Skip etcd, for example when profiling.")
+    @Option(names = "--trivet-only", description = "Skip etcd and Consul, for example when profiling.")
     private boolean trivetOnly;
 
     @Option(
@@ -125,10 +126,11 @@ final class BenchmarkOptions {
                 : NAMES.stream().filter(name -> !name.equals("mix")).collect(Collectors.toSet());
     }
 
-    BenchmarkPlan plan() {
+    BenchmarkPlan plan(List<Subject> missing) {
         List<Integer> defaultKeys = quick ? List.of(10_000) : List.of(10_000, 1_000_000);
         List<Integer> keys = keyCounts.isEmpty() ? defaultKeys : List.copyOf(keyCounts);
-        return BenchmarkPlan.of(new BenchmarkPlan.Selection(workloads(), List.copyOf(connections), keys, trivetOnly));
+        List<Subject> skipped = trivetOnly ? Subject.OF_OTHERS : missing;
+        return BenchmarkPlan.of(new BenchmarkPlan.Selection(workloads(), List.copyOf(connections), keys, skipped));
     }
 
     boolean trivetOnly() {

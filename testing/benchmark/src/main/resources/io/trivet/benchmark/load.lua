@@ -1,6 +1,6 @@
 -- Generates the requests for one node:
 -- wrk -s load.lua URL -- API READS DELETES PREFIX KEYS MIN_BYTES MAX_BYTES CHOICE SEED
---   API      trivet or etcd
+--   API      trivet, etcd or consul
 --   READS    the percentage of gets
 --   DELETES  the percentage of deletes; the other requests are puts
 --   PREFIX   the first nine characters of every key; a nine-digit number follows
@@ -52,7 +52,7 @@ local function headers(fields)
   return " HTTP/1.1\r\nHost: " .. wrk.host .. ":" .. wrk.port .. "\r\n" .. fields .. "\r\n"
 end
 
--- Each API sets get and delete, and one entry of puts for each value.
+-- Each API sets get, and one entry of puts for each value. The APIs that run crud also set delete.
 local apis = {}
 
 function apis.trivet(values)
@@ -64,6 +64,19 @@ function apis.trivet(values)
   delete = request_builder("DELETE", headers(""))
   for i, value in ipairs(values) do
     puts[i] = request_builder("PUT", headers("Content-Length: " .. #value .. "\r\n") .. value)
+  end
+end
+
+-- With this API, a store may skip a put that changes nothing. So each put has other flags.
+function apis.consul(values)
+  local beginning, ending, flags = " /v1/kv/" .. prefix, "?consistent" .. headers(""), 0
+  get = function(number) return "GET" .. beginning .. string.format("%09d", number) .. ending end
+  for i, value in ipairs(values) do
+    local after = headers("Content-Length: " .. #value .. "\r\n") .. value
+    puts[i] = function(number)
+      flags = flags + 1
+      return "PUT" .. beginning .. string.format("%09d?flags=%d", number, flags) .. after
+    end
   end
 end
 

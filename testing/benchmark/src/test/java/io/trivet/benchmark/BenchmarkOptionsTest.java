@@ -10,6 +10,7 @@ import io.trivet.benchmark.tools.BenchArguments;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,17 +31,18 @@ class BenchmarkOptionsTest {
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(10), options.duration());
         assertTrue(options.json().endsWith("testing/benchmark/target/bench.json"));
-        assertEquals(6, options.plan().groups().size());
+        assertEquals(6, options.plan(List.of()).groups().size());
     }
 
     @Test
     void quickSkipsLongWorkloadsUnlessSelected() {
-        assertEquals(1, parse("--quick").plan().groups().size());
+        assertEquals(1, parse("--quick").plan(List.of()).groups().size());
         assertFalse(parse("--quick").includesLocal());
         assertTrue(parse("--quick --only local").includesLocal());
-        assertEquals(3, parse("--quick --only crud").plan().count());
-        assertEquals(4, parse("--quick --only transfer").plan().count());
-        assertEquals(4, parse("--only batch,list --connections 8,16").plan().count());
+        assertEquals(3, parse("--quick --only crud").plan(List.of()).count());
+        assertEquals(4, parse("--quick --only transfer").plan(List.of()).count());
+        assertEquals(
+                4, parse("--only batch,list --connections 8,16").plan(List.of()).count());
     }
 
     @Test
@@ -52,7 +54,7 @@ class BenchmarkOptionsTest {
     @Test
     void acceptsValuesAfterSpaceOrEqualsSign() {
         BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json=~/a.json");
-        assertEquals(12, options.plan().groups().get(0).measurements().size());
+        assertEquals(20, options.plan(List.of()).groups().get(0).measurements().size());
         assertEquals(Duration.ofSeconds(3), options.duration());
         assertEquals(Path.of(System.getProperty("user.home"), "a.json"), options.json());
     }
@@ -60,8 +62,15 @@ class BenchmarkOptionsTest {
     @Test
     void trivetOnlySkipsOtherSystems() {
         assertEquals(
-                Set.of(Subject.TRIVET, Subject.TRIVET_CLIENT),
-                parse("--trivet-only").plan().subjects());
+                Set.of(Subject.TRIVET, Subject.TRIVET_CLIENT, Subject.TRIVET_CONSUL),
+                parse("--trivet-only").plan(List.of()).subjects());
+    }
+
+    @Test
+    void leavesOutAMissingProgram() {
+        assertEquals(
+                Set.of(Subject.TRIVET, Subject.TRIVET_CONSUL, Subject.CONSUL),
+                parse("--only put").plan(Subject.OF_ETCD).subjects());
     }
 
     @ParameterizedTest

@@ -68,7 +68,7 @@ public final class AvailabilityDemo {
     private StallMonitor monitorDisk() {
         Path data = options.dataDirectory();
         try {
-            return !options.etcd() && Files.isWritable(data)
+            return options.otherProduct().isEmpty() && Files.isWritable(data)
                     ? StallMonitor.ofDisk(load::slowDisk, data)
                     : StallMonitor.ofDisk(load::slowDisk);
         } catch (IOException e) {
@@ -84,11 +84,11 @@ public final class AvailabilityDemo {
     }
 
     private FaultTarget openTarget() {
-        HttpAccess access = options.etcd() ? HttpAccess.PLAIN : trivetAccess();
+        HttpAccess access = options.otherProduct().isPresent() ? HttpAccess.PLAIN : trivetAccess();
         LocalHttpClient loadHttp = new LocalHttpClient(vertx, options.timeout(), CONNECTIONS_PER_NODE, access);
         LocalHttpClient adminHttp = new LocalHttpClient(vertx, ADMIN_TIMEOUT, CONNECTIONS_PER_NODE, access);
-        if (options.etcd()) {
-            return EtcdTarget.start(new EtcdStore(loadHttp), adminHttp);
+        if (options.otherProduct().isPresent()) {
+            return new RaftTarget(options.otherProduct().get(), loadHttp, adminHttp);
         }
         Future<FaultTarget> target = TrivetTarget.connect(trivetStore(loadHttp), adminHttp, options)
                 .recover(failure -> Future.failedFuture(UserError.usage("Cannot reach a node (" + failure.getMessage()
@@ -137,7 +137,7 @@ public final class AvailabilityDemo {
         if (options.faultCount().isPresent()) {
             return target.faultRotation();
         }
-        return options.etcd() ? List.of("pause leader", "pause follower") : List.of("pause w2");
+        return options.otherProduct().isPresent() ? List.of("pause leader", "pause follower") : List.of("pause w2");
     }
 
     private Future<?> addClients(FaultTarget target) {

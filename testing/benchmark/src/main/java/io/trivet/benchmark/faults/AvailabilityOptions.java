@@ -2,6 +2,7 @@ package io.trivet.benchmark.faults;
 
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
+import io.trivet.benchmark.tools.RaftProduct;
 import io.trivet.local.ClusterDirectory;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
@@ -72,6 +73,9 @@ public final class AvailabilityOptions {
             also kills them.""")
     private boolean etcd;
 
+    @Option(names = "--consul", description = "The same with three servers of Consul, and raft_multiplier 1.")
+    private boolean consul;
+
     @Option(names = "--transfers", description = """
             Each write is a transaction that also moves money between two of 10 shared accounts. Only these \
             transactions count as successes. With --fault "pause c1", the gaps show how long a frozen gateway blocks \
@@ -97,11 +101,11 @@ public final class AvailabilityOptions {
     record Phases(Duration before, Duration during, Duration after) {}
 
     public void validate() {
-        if (etcd && (ports.isPresent() || data.isPresent())) {
-            throw UserError.usage("--etcd starts its own cluster. Remove --ports and --data.");
+        if ((etcd || consul) && (ports.isPresent() || data.isPresent())) {
+            throw UserError.usage("--etcd and --consul start their own cluster. Remove --ports and --data.");
         }
-        if (Stream.of(etcd, transfers, lists).filter(chosen -> chosen).count() > 1) {
-            throw UserError.usage("--etcd, --transfers and --lists cannot be combined.");
+        if (Stream.of(etcd, consul, transfers, lists).filter(chosen -> chosen).count() > 1) {
+            throw UserError.usage("--etcd, --consul, --transfers and --lists cannot be combined.");
         }
         if (ports().isEmpty() || ports().size() > MAX_PORTS) {
             throw UserError.usage("--ports needs 1 to " + MAX_PORTS + " ports, such as 8000-8004 or 8000,8001.");
@@ -165,8 +169,8 @@ public final class AvailabilityOptions {
         return authorities;
     }
 
-    boolean etcd() {
-        return etcd;
+    Optional<RaftProduct> otherProduct() {
+        return etcd || consul ? Optional.of(etcd ? RaftProduct.ETCD : RaftProduct.CONSUL) : Optional.empty();
     }
 
     boolean transfers() {

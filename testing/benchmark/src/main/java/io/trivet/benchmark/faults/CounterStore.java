@@ -1,6 +1,7 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
+import io.trivet.local.tools.LocalHttpClient.NotSentException;
 import io.vertx.core.Future;
 
 /** The two operations that the demo's clients need from a store. Both complete within a timeout. */
@@ -33,7 +34,11 @@ interface CounterStore {
         /** The write was not applied and never will be. */
         NOT_DONE,
         /** The write may have been applied, or may still be applied later. */
-        UNKNOWN
+        UNKNOWN;
+
+        static WriteOutcome of(Throwable failure) {
+            return failure instanceof NotSentException ? NOT_DONE : UNKNOWN;
+        }
     }
 
     /**

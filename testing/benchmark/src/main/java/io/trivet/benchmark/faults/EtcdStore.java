@@ -1,16 +1,16 @@
 package io.trivet.benchmark.faults;
 
+import static io.trivet.benchmark.tools.Base64Text.decoded;
+import static io.trivet.benchmark.tools.Base64Text.encoded;
+
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalHttpClient.NotSentException;
 import io.trivet.local.tools.LocalHttpClient.Request;
 import io.trivet.local.tools.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 
 /** Accesses counters through etcd's JSON gateway. Reads are linearizable, which is etcd's default. */
@@ -24,21 +24,12 @@ record EtcdStore(LocalHttpClient http) implements CounterStore {
         return http.send(entryPoint.port(), new Request(HttpMethod.POST, path, headers, body.toBuffer()));
     }
 
-    private static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String decoded(String text) {
-        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
-    }
-
     @Override
     public Future<Counter> read(EntryPoint entryPoint, String key) {
         return call(entryPoint, "/v3/kv/range", new JsonObject().put("key", encoded(key)))
+                .expecting(Response::isOk)
                 .recover(failure -> Future.failedFuture(new NoAnswerException(failure.toString())))
-                .compose(response -> response.isOk()
-                        ? Future.succeededFuture(parseCounter(response.json()))
-                        : Future.failedFuture(new NoAnswerException("status " + response.status())));
+                .map(response -> parseCounter(response.json()));
     }
 
     static Counter parseCounter(JsonObject json) {
@@ -57,8 +48,7 @@ record EtcdStore(LocalHttpClient http) implements CounterStore {
     public Future<WriteOutcome> write(EntryPoint entryPoint, String key, Counter current) {
         return call(entryPoint, "/v3/kv/txn", transaction(key, current))
                 .map(EtcdStore::outcome)
-                .otherwise(
-                        failure -> failure instanceof NotSentException ? WriteOutcome.NOT_DONE : WriteOutcome.UNKNOWN);
+                .otherwise(WriteOutcome::of);
     }
 
     static JsonObject transaction(String key, Counter current) {

@@ -35,6 +35,8 @@ record TransferStore(LocalHttpClient http) implements CounterStore {
         JsonArray conditions = JsonArray.of(JsonObject.of("key", key, "version", current.version()));
         JsonObject request = JsonObject.of("conditions", conditions, "operations", operations);
         String path = "/v1/txn?timeout=" + http.timeout().toMillis() + "ms";
-        return TrivetStore.outcomeOf(http.post(entryPoint.port(), path, request.toBuffer()));
+        return http.post(entryPoint.port(), path, request.toBuffer())
+                .map(TrivetStore::outcome)
+                .otherwise(WriteOutcome::of);
     }
 }

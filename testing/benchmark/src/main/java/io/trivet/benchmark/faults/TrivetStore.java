@@ -2,7 +2,6 @@ package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalHttpClient.NotSentException;
 import io.trivet.local.tools.LocalHttpClient.Request;
 import io.trivet.local.tools.LocalHttpClient.Response;
 import io.vertx.core.Future;
@@ -43,14 +42,8 @@ record TrivetStore(LocalHttpClient http) implements CounterStore {
         Map<String, String> condition =
                 current.exists() ? Map.of("If-Match", current.token()) : Map.of("If-None-Match", "*");
         Buffer body = Buffer.buffer(Long.toString(current.value() + 1));
-        return outcomeOf(
-                http.send(entryPoint.port(), new Request(HttpMethod.PUT, path(key) + "&ttl=" + TTL, condition, body)));
-    }
-
-    static Future<WriteOutcome> outcomeOf(Future<Response> write) {
-        return write.map(TrivetStore::outcome)
-                .otherwise(
-                        failure -> failure instanceof NotSentException ? WriteOutcome.NOT_DONE : WriteOutcome.UNKNOWN);
+        Request put = new Request(HttpMethod.PUT, path(key) + "&ttl=" + TTL, condition, body);
+        return http.send(entryPoint.port(), put).map(TrivetStore::outcome).otherwise(WriteOutcome::of);
     }
 
     static WriteOutcome outcome(Response response) {

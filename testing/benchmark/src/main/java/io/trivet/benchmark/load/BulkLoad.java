@@ -25,10 +25,12 @@ public record BulkLoad(BulkStore store, Measurement measurement, int round, Canc
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Requests for many keys. Node numbers wrap around. */
-    public interface BulkStore {
+    public interface BulkWriter {
         /** Fails unless the store acknowledges every key. */
         Future<?> write(int node, List<String> keys, String value);
+    }
 
+    public interface BulkStore extends BulkWriter {
         /** Reads one page with its values. {@code after} is empty for the first page. */
         Future<ListedKeys> list(int node, String prefix, Optional<String> after);
     }

@@ -1,12 +1,13 @@
 package io.trivet.benchmark.load;
 
+import static io.trivet.benchmark.tools.Base64Text.decoded;
+import static io.trivet.benchmark.tools.Base64Text.encoded;
+
 import io.trivet.benchmark.load.ClosedLoop.Verdict;
 import io.trivet.local.tools.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -84,13 +85,5 @@ public record EtcdNumbers(LocalHttpClient http) implements TransferLoad.NumberSt
         return result.getJsonArray("responses").stream()
                 .map(response -> Versioned.of(((JsonObject) response).getJsonObject("response_range")))
                 .toList();
-    }
-
-    private static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String decoded(String text) {
-        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
     }
 }

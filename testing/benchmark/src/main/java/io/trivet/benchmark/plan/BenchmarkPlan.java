@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 public record BenchmarkPlan(List<Group> groups) {
     static final int CONNECTIONS = 64;
 
-    private static final List<Subject> ALL_APIS = List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC);
+    private static final List<Subject> WITH_ETCD = List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC);
+    private static final List<Subject> WITH_CONSUL =
+            List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC, Subject.TRIVET_CONSUL, Subject.CONSUL);
     private static final List<Subject> HTTP_APIS = List.of(Subject.TRIVET, Subject.ETCD);
     private static final List<Subject> LIBRARIES = List.of(Subject.TRIVET_CLIENT, Subject.ETCD_GRPC);
 
@@ -27,12 +29,13 @@ public record BenchmarkPlan(List<Group> groups) {
      * @param connections is empty to select the default of each workload
      */
     public record Selection(
-            Set<String> workloads, List<Integer> connections, List<Integer> keyCounts, boolean trivetOnly) {
+            Set<String> workloads, List<Integer> connections, List<Integer> keyCounts, List<Subject> skipped) {
 
         private Stream<Measurement> measurements(Workload workload) {
             return switch (workload) {
-                case PUT, GET, SKEWED, MIX -> dataSets().stream().flatMap(data -> combine(workload, data, ALL_APIS));
-                case CRUD -> combine(workload, DataSet.CRUD, ALL_APIS);
+                case PUT, GET -> dataSets().stream().flatMap(data -> combine(workload, data, WITH_CONSUL));
+                case SKEWED, MIX -> dataSets().stream().flatMap(data -> combine(workload, data, WITH_ETCD));
+                case CRUD -> combine(workload, DataSet.CRUD, WITH_ETCD);
                 case BATCH, LIST -> combine(workload, DataSet.BULK, HTTP_APIS);
                 case HOT -> combine(workload, dataSets().get(0), HTTP_APIS);
                 case LOCK -> combine(workload, dataSets().get(0), LIBRARIES);
@@ -53,7 +56,7 @@ public record BenchmarkPlan(List<Group> groups) {
         private Stream<Measurement> combine(Workload workload, DataSet data, List<Subject> subjects) {
             return connectionCounts(workload, data).stream()
                     .flatMap(count -> subjects.stream()
-                            .filter(subject -> !trivetOnly || Subject.OF_TRIVET.contains(subject))
+                            .filter(subject -> !skipped.contains(subject))
                             .map(subject -> new Measurement(workload, data, count, subject)));
         }
 

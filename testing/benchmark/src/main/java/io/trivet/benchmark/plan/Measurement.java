@@ -29,14 +29,17 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
     public enum Subject {
         TRIVET("Trivet"),
         TRIVET_CLIENT("Java client"),
+        TRIVET_CONSUL("CONSUL_PORT"),
         TRIVET_LOCAL("deploy/local"),
         ETCD("etcd, JSON"),
-        ETCD_GRPC("etcd, gRPC");
+        ETCD_GRPC("etcd, gRPC"),
+        CONSUL("Consul");
 
-        /** The ways to reach one cluster of Trivet: plain HTTP, and the client library. */
-        public static final List<Subject> OF_TRIVET = List.of(TRIVET, TRIVET_CLIENT);
+        /** The ways to reach one cluster of Trivet: plain HTTP, the client library, and Consul's API. */
+        public static final List<Subject> OF_TRIVET = List.of(TRIVET, TRIVET_CLIENT, TRIVET_CONSUL);
 
         public static final List<Subject> OF_ETCD = List.of(ETCD, ETCD_GRPC);
+        public static final List<Subject> OF_OTHERS = List.of(ETCD, ETCD_GRPC, CONSUL);
 
         private final String title;
 
@@ -46,7 +49,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
         /** Returns whether the server or its load generator runs on a JVM. */
         public boolean needsJitWarmUp() {
-            return this != ETCD;
+            return this != ETCD && this != CONSUL;
         }
 
         public String title() {

@@ -71,7 +71,7 @@ public record ComparisonChart(BenchmarkResults results) {
     private static String bar(MeasurementResult result, double fastest, int y) {
         Subject subject = result.measurement().subject();
         long length = Math.round(LONGEST_BAR * result.rate() / fastest);
-        String colour = Subject.OF_ETCD.contains(subject) ? "#a3abb6" : "#2f5d94";
+        String colour = Subject.OF_OTHERS.contains(subject) ? "#a3abb6" : "#2f5d94";
         String warning = result.errors() == 0 ? "" : ", with errors";
         return String.format(
                 Locale.ROOT, BAR, BAR_START, y, subject.title(), length, colour, length + 6, result.rate(), warning);

@@ -29,16 +29,16 @@ public record TextResults(BenchmarkResults results) {
         return lines(line("", MeasurementRow.HEADERS), result -> {
             MeasurementRow row = MeasurementRow.of(result);
             return line(row.name(), row.figures())
-                    + ratiosToEtcd(result)
+                    + ratiosToOthers(result)
                     + MeasurementRow.warning(result).map("%n    %s"::formatted).orElse("");
         });
     }
 
-    private String ratiosToEtcd(MeasurementResult result) {
-        if (Subject.OF_ETCD.contains(result.measurement().subject())) {
+    private String ratiosToOthers(MeasurementResult result) {
+        if (Subject.OF_OTHERS.contains(result.measurement().subject())) {
             return "";
         }
-        return Subject.OF_ETCD.stream()
+        return Subject.OF_OTHERS.stream()
                 .flatMap(subject -> results.counterpart(result, subject).stream())
                 .map(other -> "\n    divided by " + MeasurementRow.ratios(result, other))
                 .collect(Collectors.joining());

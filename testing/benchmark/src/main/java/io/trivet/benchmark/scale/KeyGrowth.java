@@ -12,7 +12,7 @@ import io.trivet.benchmark.system.EtcdSystem;
 import io.trivet.benchmark.system.LocalTrivet;
 import io.trivet.benchmark.system.SystemUnderTest;
 import io.trivet.benchmark.system.SystemUnderTest.RunningSystems;
-import io.trivet.benchmark.tools.EtcdProcess;
+import io.trivet.benchmark.tools.RaftProcess;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +43,7 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
                 withEtcd ? List.of(Subject.TRIVET, Subject.ETCD, Subject.ETCD_GRPC) : List.of(Subject.TRIVET);
         try (RunningSystems systems = new RunningSystems()) {
             systems.startIfNeeded(
-                    Set.copyOf(subjects), Subject.OF_ETCD, () -> EtcdSystem.start(context, EtcdProcess.DEFAULT_NODES));
+                    Set.copyOf(subjects), Subject.OF_ETCD, () -> new EtcdSystem(context, RaftProcess.DEFAULT_NODES));
             systems.startIfNeeded(
                     Set.copyOf(subjects),
                     Subject.OF_TRIVET,

@@ -28,7 +28,7 @@ record MachineGrowth(ScaleOptions options, ScaleFigures figures) {
         }
         compare(TRIVET, 9);
         for (int nodes : options.trivetOnly() ? List.<Integer>of() : List.of(3, 5)) {
-            inNewDirectory.accept(context -> measure(() -> EtcdSystem.start(context, nodes), List.of(Subject.ETCD)));
+            inNewDirectory.accept(context -> measure(() -> new EtcdSystem(context, nodes), List.of(Subject.ETCD)));
         }
         compare(List.of(Subject.ETCD), 5);
     }

@@ -3,8 +3,8 @@ package io.trivet.benchmark.scale;
 import io.trivet.benchmark.scale.ScaleOptions.Part;
 import io.trivet.benchmark.system.BenchmarkContext;
 import io.trivet.benchmark.system.WorkDirectory;
-import io.trivet.benchmark.tools.EtcdProcess;
 import io.trivet.benchmark.tools.ExternalTool;
+import io.trivet.benchmark.tools.RaftProduct;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
@@ -16,7 +16,7 @@ public record ScaleBenchmark(ScaleOptions options, Terminal terminal, Cancellati
     public int run() {
         ScaleFigures figures = new ScaleFigures(terminal::println);
         terminal.println(
-                ExternalTool.version("wrk", "wrk") + (options.trivetOnly() ? "" : "; " + EtcdProcess.version()));
+                ExternalTool.version("wrk", "wrk") + (options.trivetOnly() ? "" : "; " + RaftProduct.ETCD.version()));
         try {
             if (options.includes(Part.KEYS) || options.includes(Part.RESTART) || options.includes(Part.MOVES)) {
                 inNewDirectory(context -> new KeyGrowth(options, context, figures).run());

@@ -42,7 +42,7 @@ public record BenchmarkContext(
         return new BenchmarkContext(directory, wrkScript, vertx, http, terminal, cancellation);
     }
 
-    /** @param api the request format, {@code trivet} or {@code etcd} */
+    /** @param api the request format, {@code trivet}, {@code etcd} or {@code consul} */
     public Load wrk(Measurement measurement, String api, List<Integer> ports, int round) {
         DataSet data = measurement.data();
         List<String> arguments = List.of(

@@ -1,6 +1,6 @@
 package io.trivet.benchmark.system;
 
-import io.trivet.benchmark.load.BulkLoad.BulkStore;
+import io.trivet.benchmark.load.BulkLoad.BulkWriter;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.core.FutureSequence;
 import io.vertx.core.Future;
@@ -21,12 +21,12 @@ final class DataLoader {
     private final DataSet data;
     private final String storeName;
     private final int batchSize;
-    private final BulkStore store;
+    private final BulkWriter store;
     private final String value;
 
     private final AtomicInteger storedKeys = new AtomicInteger();
 
-    DataLoader(BenchmarkContext context, DataSet data, String storeName, int maxBatchSize, BulkStore store) {
+    DataLoader(BenchmarkContext context, DataSet data, String storeName, int maxBatchSize, BulkWriter store) {
         this.context = context;
         this.data = data;
         this.storeName = storeName;

@@ -1,5 +1,8 @@
 package io.trivet.benchmark.system;
 
+import static io.trivet.benchmark.tools.Base64Text.decoded;
+import static io.trivet.benchmark.tools.Base64Text.encoded;
+
 import io.etcd.jetcd.Client;
 import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
@@ -15,59 +18,28 @@ import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.plan.Measurement.Workload;
-import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
-import io.trivet.benchmark.tools.EtcdProcess;
+import io.trivet.benchmark.tools.RaftProduct;
 import io.trivet.local.tools.LocalPorts;
-import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** An etcd cluster with default timing. Like Trivet, it syncs each write before it responds. */
-public final class EtcdSystem implements SystemUnderTest, BulkStore {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+/** An etcd cluster with default timing. */
+public final class EtcdSystem extends RaftSystem implements BulkStore {
     /** By default, etcd rejects writes beyond 2 GB, and transactions with more than 128 operations. */
     private static final String[] OPTIONS = {
         "--log-level=warn", "--quota-backend-bytes=" + (8L << 30), "--max-txn-ops=" + BulkLoad.KEYS_PER_REQUEST
     };
 
-    private final BenchmarkContext context;
-    private final List<Integer> ports;
-    private final List<EtcdProcess> nodes;
     private final List<Client> clients;
 
-    private EtcdSystem(BenchmarkContext context, List<EtcdProcess> nodes) {
-        this.context = context;
-        this.ports = nodes.stream().map(EtcdProcess::port).toList();
-        this.nodes = nodes;
+    public EtcdSystem(BenchmarkContext context, int nodes) {
+        super(context, RaftProduct.ETCD, nodes, OPTIONS);
         this.clients = ports.stream()
                 .map(port -> Client.builder().endpoints(LocalPorts.url(port)).build())
                 .toList();
-    }
-
-    public static EtcdSystem start(BenchmarkContext context, int nodes) {
-        EtcdSystem etcd = new EtcdSystem(
-                context, EtcdProcess.startCluster(context.directory().path(), nodes, OPTIONS));
-        try {
-            etcd.awaitHealth();
-            return etcd;
-        } catch (RuntimeException e) {
-            etcd.close();
-            throw e;
-        }
-    }
-
-    private void awaitHealth() {
-        if (!context.awaitReady(ports, "/health", TIMEOUT)) {
-            throw new UserError("etcd was not ready within " + TIMEOUT.toSeconds() + " s:\n"
-                    + nodes.get(0).logTail());
-        }
     }
 
     @Override
@@ -130,14 +102,6 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
         });
     }
 
-    private static String decoded(String text) {
-        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
-    }
-
-    private static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-    }
-
     private Future<JsonObject> call(int node, String path, JsonObject content) {
         return context.http()
                 .post(ports.get(node % ports.size()), path, content.toBuffer())
@@ -165,25 +129,6 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
         context.await("Compacting etcd", TIMEOUT, compacted.otherwise(new JsonObject()));
     }
 
-    @Override
-    public Map<ProcessKind, List<Long>> processes() {
-        return Map.of(
-                ProcessKind.ETCD,
-                nodes.stream().map(node -> node.process().pid()).toList());
-    }
-
-    @Override
-    public List<List<Long>> machines() {
-        return nodes.stream().map(node -> List.of(node.process().pid())).toList();
-    }
-
-    @Override
-    public DiskUsage diskUsage() {
-        return DiskUsage.of(nodes.stream()
-                .map(node -> context.directory().resolve(node.name()).toFile())
-                .toList());
-    }
-
     /** Every node counts every leader, including the first. */
     @Override
     public long failovers() {
@@ -193,6 +138,6 @@ public final class EtcdSystem implements SystemUnderTest, BulkStore {
     @Override
     public void close() {
         clients.forEach(Client::close);
-        nodes.forEach(EtcdProcess::close);
+        super.close();
     }
 }

@@ -84,6 +84,7 @@ public record ProcessStatistics(Map<ProcessKind, List<Long>> pids) {
         CONTROLLER("controller"),
         POSTGRES("PostgreSQL"),
         ETCD("etcd"),
+        CONSUL("Consul"),
         LOAD("load");
 
         private final String title;

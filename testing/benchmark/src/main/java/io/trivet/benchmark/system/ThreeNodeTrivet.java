@@ -1,7 +1,7 @@
 package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.tools.Checkout;
-import io.trivet.benchmark.tools.EtcdProcess;
+import io.trivet.benchmark.tools.RaftProcess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.OwnPostgres;
@@ -70,10 +70,11 @@ public final class ThreeNodeTrivet extends TrivetSystem {
                 "TRIVET_NAME", name(number),
                 "TRIVET_HTTP_PORT", Integer.toString(port + number),
                 "TRIVET_CLUSTER_PORT", Integer.toString(port + CLUSTER_PORT_OFFSET + number),
+                "TRIVET_CONSUL_PORT", Integer.toString(port + CONSUL_PORT_OFFSET + number),
                 "TRIVET_SEED_NODES", String.join(",", seeds),
                 "TRIVET_MAP_VOTERS", String.join(",", eachWorker(ThreeNodeTrivet::name)),
                 "TRIVET_DATA_DIR", dataDirectory(number).toString(),
-                "TRIVET_MEMORY", EtcdProcess.NODE_MEMORY);
+                "TRIVET_MEMORY", RaftProcess.NODE_MEMORY);
     }
 
     private static String name(int worker) {

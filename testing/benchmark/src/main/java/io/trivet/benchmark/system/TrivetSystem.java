@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
 
     private static final int MAX_BATCH_SIZE = 500;
+    static final int CONSUL_PORT_OFFSET = 60;
 
     final BenchmarkContext context;
     final int port;
@@ -90,6 +91,9 @@ public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
         }
         if (measurement.subject() == Measurement.Subject.TRIVET_CLIENT) {
             return new JavaClientLoad(client(), measurement, context.cancellation());
+        }
+        if (measurement.subject() == Measurement.Subject.TRIVET_CONSUL) {
+            return context.wrk(measurement, "consul", eachWorker(number -> port + CONSUL_PORT_OFFSET + number), round);
         }
         return measurement.workload() == Workload.HOT
                 ? new HotKeyLoad(

@@ -53,8 +53,10 @@ class AvailabilityOptionsTest {
     void rejectsInvalidOptions() {
         assertUsageError("Unknown option: '--what'", "--what");
         assertUsageError("Missing required parameter", "--ports");
-        assertUsageError("starts its own cluster", "--etcd", "--data", "x");
+        assertUsageError("start their own cluster", "--etcd", "--data", "x");
         assertUsageError("cannot be combined", "--etcd", "--transfers");
+        assertUsageError("cannot be combined", "--etcd", "--consul");
+        assertUsageError("start their own cluster", "--consul", "--ports", "8500");
         assertUsageError("three numbers", "--seconds", "3,4");
         assertUsageError("from 1 to 26", "--clients", "0");
         assertUsageError("needs a number", "--ports", "a-b");

@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the responses of Trivet and etcd are interpreted. */
+/** Tests how the responses of Trivet, etcd and Consul are interpreted. */
 class CounterStoreTest {
     private static Response response(int status, String content) {
         return new Response(status, Optional.of("\"e\""), Optional.of("7"), Buffer.buffer(content));
@@ -47,6 +47,13 @@ class CounterStoreTest {
         assertEquals(WriteOutcome.DONE, EtcdStore.outcome(response(200, "{\"succeeded\":true}")));
         assertEquals(WriteOutcome.REJECTED, EtcdStore.outcome(response(200, "{\"header\":{}}")));
         assertEquals(WriteOutcome.UNKNOWN, EtcdStore.outcome(response(503, "{}")));
+    }
+
+    @Test
+    void parsesConsulResponses() {
+        assertEquals(
+                new Counter(7, 7, "12"),
+                ConsulStore.parseCounter(response(200, "[{\"Value\":\"Nw==\",\"ModifyIndex\":12}]")));
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -66,7 +67,7 @@ class LoadScriptIT {
 
     private static void take(HttpServerRequest request, int status, Queue<Sent> all) {
         request.body().onSuccess(body -> {
-            all.add(new Sent(request.method().name(), request.path(), body.toString()));
+            all.add(new Sent(request.method().name(), request.uri(), body.toString()));
             request.response().setStatusCode(status).end();
         });
     }
@@ -110,6 +111,16 @@ class LoadScriptIT {
         double hits = all.stream().map(Sent::path).filter(popular::contains).count();
         assertEquals(33, popular.size());
         assertEquals(0.5, hits / all.size(), 0.1);
+    }
+
+    @Test
+    void consulGetsAreConsistentAndNoPutRepeats() {
+        Set<String> flags = new HashSet<>();
+        for (Sent each : sent("consul", 50)) {
+            String[] keyAndQuery = each.path.substring("/v1/kv/".length()).split("\\?");
+            assertIsKey(keyAndQuery[0]);
+            assertTrue(each.method.equals("GET") ? keyAndQuery[1].equals("consistent") : flags.add(keyAndQuery[1]));
+        }
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class BenchmarkPlanTest {
     private static BenchmarkPlan plan(String... workloads) {
         return BenchmarkPlan.of(
-                new BenchmarkPlan.Selection(Set.of(workloads), List.of(), List.of(1_000_000, 10_000), false));
+                new BenchmarkPlan.Selection(Set.of(workloads), List.of(), List.of(1_000_000, 10_000), List.of()));
     }
 
     @Test

@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One node of a local etcd cluster, for comparisons with Trivet. It keeps its data across restarts. */
-public final class EtcdProcess implements AutoCloseable {
+/** One node of a local cluster of etcd or Consul. It keeps its data across restarts. */
+public final class RaftProcess implements AutoCloseable {
     public static final int DEFAULT_NODES = 3;
-    /** The memory for each node of etcd, and for each node of Trivet with its PostgreSQL. */
+    /** The memory for each of these nodes, and for each node of Trivet with its PostgreSQL. */
     public static final String NODE_MEMORY = "2GiB";
 
     /** Below the ephemeral port range. Otherwise a restarted node could find its port taken. */
@@ -30,11 +29,13 @@ public final class EtcdProcess implements AutoCloseable {
     private final List<String> command;
     private ProcessControl process;
 
-    private EtcdProcess(Path directory, String name, int port, List<String> command) {
+    private RaftProcess(RaftProduct product, Path directory, int index, int[] ports, String... options) {
         this.directory = directory;
-        this.name = name;
-        this.port = port;
-        this.command = command;
+        this.name = product.nodeName(index);
+        this.port = ports[index];
+        this.command = new ArrayList<>(product.command(index, ports));
+        command.add("--data-dir=" + directory.resolve(name));
+        command.addAll(List.of(options));
         this.process = launch();
     }
 
@@ -43,39 +44,14 @@ public final class EtcdProcess implements AutoCloseable {
      *
      * @param directory holds the data and logs of all nodes
      */
-    public static List<EtcdProcess> startCluster(Path directory, int nodes, String... extraOptions) {
+    public static List<RaftProcess> startCluster(RaftProduct product, Path directory, int nodes, String... options) {
         int[] ports = IntStream.range(LOWEST_PORT, LOWEST_PORT + 1_000)
                 .filter(LocalPorts::isFree)
                 .limit(2 * nodes)
                 .toArray();
-        String cluster = IntStream.range(0, nodes)
-                .mapToObj(i -> name(i) + "=" + LocalPorts.url(ports[nodes + i]))
-                .collect(Collectors.joining(","));
         return IntStream.range(0, nodes)
-                .mapToObj(i -> start(directory, name(i), ports[i], ports[nodes + i], cluster, extraOptions))
+                .mapToObj(index -> new RaftProcess(product, directory, index, ports, options))
                 .toList();
-    }
-
-    private static String name(int index) {
-        return "e" + (index + 1);
-    }
-
-    private static EtcdProcess start(
-            Path directory, String name, int port, int peerPort, String initialCluster, String... extraOptions) {
-        String clientUrl = LocalPorts.url(port);
-        String peerUrl = LocalPorts.url(peerPort);
-        List<String> command = new ArrayList<>(List.of("etcd", "--logger", "zap", "--initial-cluster-state", "new"));
-        command.addAll(List.of("--name", name, "--initial-cluster", initialCluster));
-        command.addAll(List.of("--data-dir", directory.resolve(name).toString()));
-        command.addAll(List.of("--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl));
-        command.addAll(List.of("--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl));
-        command.addAll(List.of(extraOptions));
-        return new EtcdProcess(directory, name, port, command);
-    }
-
-    /** Returns the installed version, for example {@code etcd 3.4.23}. */
-    public static String version() {
-        return ExternalTool.version("etcd", "etcd-server");
     }
 
     private ProcessControl launch() {
@@ -90,7 +66,7 @@ public final class EtcdProcess implements AutoCloseable {
         try {
             return new ProcessControl(builder.start().pid(), directory.toString());
         } catch (IOException e) {
-            throw UserError.usage("Cannot start etcd (" + e.getMessage() + ").");
+            throw UserError.usage("Cannot start " + command.get(0) + " (" + e.getMessage() + ").");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.trivet.benchmark.faults;
 
-import io.trivet.benchmark.tools.EtcdProcess;
+import io.trivet.benchmark.tools.RaftProcess;
+import io.trivet.benchmark.tools.RaftProduct;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.FileTrees;
@@ -15,29 +16,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** A temporary three-node etcd cluster, for comparison with Trivet. */
-final class EtcdTarget implements FaultTarget {
+/** A temporary three-node cluster of etcd or Consul, for comparison with Trivet. */
+final class RaftTarget implements FaultTarget {
+    private final RaftProduct product;
     private final CounterStore store;
     private final LocalHttpClient http;
-    private final String version;
+    private final String title;
     private final Path directory;
-    private final List<EtcdProcess> nodes;
+    private final List<RaftProcess> nodes;
 
-    private EtcdTarget(
-            CounterStore store, LocalHttpClient http, String version, Path directory, List<EtcdProcess> nodes) {
-        this.store = store;
-        this.http = http;
-        this.version = version;
-        this.directory = directory;
-        this.nodes = nodes;
-    }
-
-    static FaultTarget start(CounterStore store, LocalHttpClient http) {
-        String version = EtcdProcess.version();
+    RaftTarget(RaftProduct product, LocalHttpClient loadHttp, LocalHttpClient adminHttp) {
+        this.product = product;
+        this.store = product == RaftProduct.ETCD ? new EtcdStore(loadHttp) : new ConsulStore(loadHttp);
+        this.http = adminHttp;
+        this.title = product.version() + (product == RaftProduct.ETCD ? " with default timeouts" : "") + ", 3 nodes";
         try {
-            Path directory = Files.createTempDirectory("trivet-faults-etcd").toRealPath();
-            return new EtcdTarget(
-                    store, http, version, directory, EtcdProcess.startCluster(directory, EtcdProcess.DEFAULT_NODES));
+            this.directory = Files.createTempDirectory("trivet-faults").toRealPath();
+            this.nodes = RaftProcess.startCluster(product, directory, RaftProcess.DEFAULT_NODES);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -45,15 +40,15 @@ final class EtcdTarget implements FaultTarget {
 
     @Override
     public String title() {
-        return version + ", three nodes with default timeouts";
+        return title;
     }
 
     @Override
     public List<EntryPoint> entryPoints() {
-        return nodes.stream().map(EtcdTarget::entryPoint).toList();
+        return nodes.stream().map(RaftTarget::entryPoint).toList();
     }
 
-    private static EntryPoint entryPoint(EtcdProcess node) {
+    private static EntryPoint entryPoint(RaftProcess node) {
         return new EntryPoint(node.name(), node.port());
     }
 
@@ -62,7 +57,7 @@ final class EtcdTarget implements FaultTarget {
         return store;
     }
 
-    /** Any keys will do, because etcd has a single leader. */
+    /** Any keys will do, because the cluster has a single leader. */
     @Override
     public Future<List<String>> keys(String client, int count) {
         return Future.succeededFuture(IntStream.range(0, count)
@@ -82,7 +77,7 @@ final class EtcdTarget implements FaultTarget {
             throw unknownFault(text);
         }
         return leader().map(leader -> {
-            EtcdProcess node = nodes.stream()
+            RaftProcess node = nodes.stream()
                     .filter(candidate -> matches(words[1], entryPoint(candidate), leader))
                     .findFirst()
                     .orElseThrow(() -> unknownFault(text));
@@ -103,8 +98,7 @@ final class EtcdTarget implements FaultTarget {
     }
 
     private static UserError unknownFault(String text) {
-        return UserError.usage(
-                "Invalid etcd fault '" + text + "'. Use 'pause' or 'kill' with leader, follower, e1, e2 or e3.");
+        return UserError.usage("Invalid fault '" + text + "'. Use 'pause' or 'kill' with leader, follower or a name.");
     }
 
     private Future<EntryPoint> leader() {
@@ -117,10 +111,15 @@ final class EtcdTarget implements FaultTarget {
                         .mapToObj(entryPoints()::get)
                         .findFirst()
                         .map(Future::succeededFuture)
-                        .orElseGet(() -> Future.failedFuture("etcd has no leader")));
+                        .orElseGet(() -> Future.failedFuture("The cluster has no leader")));
     }
 
     private Future<Boolean> isLeader(EntryPoint entryPoint) {
+        if (product == RaftProduct.CONSUL) {
+            return http.getJson(entryPoint.port(), "/v1/agent/self")
+                    .map(agent -> agent.getJsonObject("Stats").getJsonObject("consul"))
+                    .map(server -> server.getString("leader").equals("true"));
+        }
         return http.post(entryPoint.port(), "/v3/maintenance/status", Buffer.buffer("{}"))
                 .map(response -> {
                     JsonObject json = response.json();
@@ -131,7 +130,7 @@ final class EtcdTarget implements FaultTarget {
 
     @Override
     public Future<Boolean> isReady(EntryPoint entryPoint) {
-        return http.isOk(entryPoint.port(), "/health");
+        return http.isOk(entryPoint.port(), product.healthPath());
     }
 
     @Override
@@ -142,7 +141,7 @@ final class EtcdTarget implements FaultTarget {
 
     @Override
     public void close() {
-        nodes.forEach(EtcdProcess::kill);
+        nodes.forEach(RaftProcess::kill);
         try {
             FileTrees.delete(directory);
         } catch (IOException e) {
