@@ -24,11 +24,11 @@ import picocli.CommandLine.ScopeType;
 
 /** The options of {@code testing/bench}, and its help text. */
 @Command(sortOptions = false, abbreviateSynopsis = true, usageHelpWidth = 100, description = """
-                %nCompares three nodes of Trivet with three of etcd and of Consul, with 2 GiB for each node. All use the \
+                %nCompares three nodes of Trivet with three of etcd and Consul, with 2 GiB for each node. All use the \
                 same disk and are measured in turn. The report shows the median of the rounds. All processes and \
                 their data are removed afterwards.
 
-                Without options, the benchmark runs all workloads except mix, which takes about 45 minutes without Consul.
+                Without options, all workloads run except mix. That takes about 45 minutes without Consul.
         """, footer = """
                 %nRequires Linux and wrk. The programs etcd and consul are left out unless they are on the PATH.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
