@@ -35,10 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Reads and writes keys for one request, within its deadline, its queues and its memory. This class acts with the
- * gateway's rights, so the endpoints check the permissions first.
- */
+/** Reads and writes keys within the deadline, queues and memory of one request. It checks no permissions. */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
     private static final Action GET = new Action.Get();

@@ -80,8 +80,7 @@ public final class ConsulApi {
     private Route.Endpoint checked(Route.Endpoint endpoint) {
         return request -> {
             services.keys().requireFinalized("Consul's API");
-            String datacenter = request.query().get("dc").orElse("");
-            if (!datacenter.isEmpty() && !datacenter.equals(DATACENTER)
+            if (!List.of("", DATACENTER).contains(request.query().get("dc").orElse(""))
                     || Stream.of("X-Consul-Namespace", "X-Consul-Partition").anyMatch(request.headers()::contains)) {
                 throw ConsulFields.invalid("Trivet has only the datacenter dc1, and no namespaces. Use key prefixes.");
             }

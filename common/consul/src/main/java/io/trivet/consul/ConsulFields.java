@@ -21,7 +21,6 @@ final class ConsulFields {
     private static final Pattern DIGITS = Pattern.compile("\\d{1,20}");
     private static final Pattern DURATION_PART = Pattern.compile("\\G(\\d+\\.?\\d*+|\\.\\d+)(ns|us|µs|ms|s|m|h)");
     private static final int MAX_DURATION_CHARS = 64;
-
     private static final Map<String, Double> NANOS =
             Map.of("ns", 1.0, "us", 1e3, "µs", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
 
@@ -56,9 +55,8 @@ final class ConsulFields {
 
     /** Refuses these fields, unless they are empty arrays. */
     void refuse(String reason, String... names) {
-        if (Stream.of(names)
-                .flatMap(name -> json(name).stream())
-                .anyMatch(json -> !json.text().matches("\\[\\s*]"))) {
+        Stream<Bytes> given = Stream.of(names).flatMap(name -> json(name).stream());
+        if (given.anyMatch(json -> !json.text().matches("\\[\\s*]"))) {
             throw invalid(reason);
         }
     }

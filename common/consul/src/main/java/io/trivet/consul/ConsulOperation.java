@@ -82,8 +82,4 @@ record ConsulOperation(Verb verb, Bytes key, Bytes value, long flags, long index
     boolean isWrite() {
         return !(action() instanceof Action.Get);
     }
-
-    boolean isLock() {
-        return verb == Verb.LOCK;
-    }
 }

@@ -13,11 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The record of a session.
- *
- * @param fields the fields that clients see, and the owner
- */
+/** The record of a session. Its fields are those that clients see, and the owner. */
 record ConsulSession(ListedKey stored, JsonObject fields) {
     static final Bytes PREFIX = keyOf("");
     static final String OWNER = "Owner";
@@ -29,7 +25,6 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     static final long KEPT_MILLIS = 90_000;
 
     private static final long MAX_LOCK_DELAY_MILLIS = 60_000;
-
     private static final String NO_CHECKS = "Trivet has no health checks. Set a TTL, and name no node or check.";
 
     /** Some clients send all fields that they receive, so the last three are ignored. */
@@ -87,9 +82,7 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     }
 
     long lockDelayLeft(long wallClock) {
-        long delay = Math.min(
-                MAX_LOCK_DELAY_MILLIS,
-                Duration.ofNanos(fields.getLong("LockDelay")).toMillis());
+        long delay = Math.min(MAX_LOCK_DELAY_MILLIS, fields.getLong("LockDelay") / 1_000_000);
         return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - wallClock));
     }
 
@@ -110,8 +103,7 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     void requireUsableBy(User user) {
         if (!isUsableBy(user)) {
             throw new ProblemException(
-                    ProblemType.KEY_NOT_ALLOWED,
-                    "The session belongs to another user. Nothing was changed. Create your own session.");
+                    ProblemType.KEY_NOT_ALLOWED, "Another user owns the session. Nothing was changed.");
         }
     }
 

@@ -10,18 +10,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
-final class ReadEndpoint implements Route.Endpoint {
+record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watches) implements Route.Endpoint {
     /** {@code IDLE_TIMEOUT} may close a connection that is silent for 30 s. Timers can be a little late (I7). */
     private static final long MAX_WAIT_MILLIS = 29_000;
 
     /** No response has a higher index, and raising it could overflow. */
     private static final long MAX_INDEX = 1L << 62;
 
-    private final HttpApi.Services services;
-    private final Map<ConsulQuery, QueryWatch> watches = new HashMap<>();
-
     ReadEndpoint(HttpApi.Services services) {
-        this.services = services;
+        this(services, new HashMap<>());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.trivet.consul;
 
 import io.trivet.auth.User;
+import io.trivet.consul.ConsulOperation.Verb;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
@@ -65,7 +66,7 @@ final class WriteDraft {
     /** Starts again only if a key or a session has changed since the read. Nothing was written then. */
     static Future<Result> run(List<ConsulOperation> operations, ClusterAccess cluster, User user) {
         List<ConsulOperation> locks =
-                operations.stream().filter(ConsulOperation::isLock).toList();
+                operations.stream().filter(each -> each.verb() == Verb.LOCK).toList();
         List<String> lockers = locks.stream().map(ConsulOperation::session).toList();
         Set<Bytes> keys = new HashSet<>();
         operations.forEach(operation -> keys.add(operation.key()));
@@ -89,8 +90,8 @@ final class WriteDraft {
 
     private Optional<String> checkLockDelay(ConsulOperation operation) {
         Bytes key = operation.key();
-        boolean delayed = operation.isLock() && (lockDelayLeft(key) > 0 || stored.containsKey(delayKey(key)));
-        return delayed ? Optional.of("The lock delay of the key's last holder has not passed.") : Optional.empty();
+        boolean delayed = lockDelayLeft(key) > 0 || stored.containsKey(delayKey(key));
+        return delayed && operation.verb() == Verb.LOCK ? Optional.of("The key has a lock delay.") : Optional.empty();
     }
 
     private long lockDelayLeft(Bytes key) {

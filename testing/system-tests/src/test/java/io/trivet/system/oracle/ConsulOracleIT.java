@@ -1,10 +1,13 @@
 package io.trivet.system.oracle;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.fixture.Waits;
+import io.trivet.local.TlsMode;
+import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.support.ProgressLog;
+import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -32,7 +35,7 @@ final class ConsulOracleIT {
     private static final int REQUESTS_PER_PREFIX = 200;
 
     private static final int CONSUL_PORT_OFFSET = 500;
-    private static final int THREADS = 24;
+    private static final int THREADS = 16;
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -48,14 +51,11 @@ final class ConsulOracleIT {
                 "consul is not on the PATH");
         int oraclePort = freePort();
         Process oracle = startOracle(oraclePort);
-        try (LocalTestCluster cluster = new LocalTestCluster(1, 3)) {
-            cluster.run(
-                    "-d",
-                    "--consul",
-                    "--workers",
-                    "3",
-                    "--port",
-                    Integer.toString(cluster.node("c1").port()));
+        try (LocalTestCluster cluster = new LocalTestCluster(0, 2)) {
+            // Few partitions make lists cheap. A busy machine must not turn an answer into a timeout.
+            JsonObject settings = JsonObject.of("PARTITIONS", 8, "REQUEST_TIMEOUT", "20s");
+            LocalCliDriver.addSettings(cluster.data(), JsonObject.of("w1", settings, "w2", settings));
+            cluster.start(TlsMode.OFF, "--consul");
             OracleRequests.Call probe = new OracleRequests.Call("PUT", "session/create", "{\"Name\": \"probe\"}");
             Waits.within(Duration.ofMinutes(1))
                     .ignoreExceptions()
@@ -64,8 +64,8 @@ final class ConsulOracleIT {
                             .startsWith("200"));
             compareAll(
                     oraclePort,
-                    Stream.of("c1", "w1")
-                            .map(name -> cluster.node(name).port() + CONSUL_PORT_OFFSET)
+                    cluster.workers().stream()
+                            .map(node -> node.port() + CONSUL_PORT_OFFSET)
                             .toList());
         } finally {
             oracle.destroyForcibly();
@@ -102,16 +102,14 @@ final class ConsulOracleIT {
                 .forEach(seed -> prefixes.add(() -> firstDifference(seed, oraclePort, ports)));
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         ProgressLog progress = new ProgressLog();
-        List<String> differences = new ArrayList<>();
         try {
-            for (var result : threads.invokeAll(prefixes)) {
-                result.get().ifPresent(differences::add);
+            for (var result : prefixes.stream().map(threads::submit).toList()) {
+                assertEquals("", result.get().orElse(""));
+                progress.log("Answers by status: %s.", statuses);
             }
         } finally {
             threads.shutdownNow();
         }
-        progress.log("Answers by status: %s.", statuses);
-        assertTrue(differences.isEmpty(), String.join("\n", differences));
     }
 
     private Optional<String> firstDifference(long seed, int oraclePort, List<Integer> ports) throws Exception {

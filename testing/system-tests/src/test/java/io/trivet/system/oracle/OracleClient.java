@@ -82,7 +82,7 @@ final class OracleClient {
             return call.method().equals("GET") && index.isPresent() ? " with index" : "";
         }
         lastTree = lastBody;
-        return " with index " + direction("tree", index.orElseThrow());
+        return " with index " + direction("tree", index.orElse(0));
     }
 
     private Object describe(Object json, OracleRequests.Call call) {
