@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds Consul's port to an {@link HttpTestServer} with users and an audit log. It is in this package to use that class. */
+/** Adds Consul's port to an {@link HttpTestServer}, which is visible only in this package. */
 abstract class ConsulFixture {
     static final String OPERATOR = SampleUsers.as(SampleUsers.OPERATOR);
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Checks that the links and class names in the documents still lead somewhere. */
 final class DocumentsTest {
     private static final Set<String> HTTP_HEADERS = Set.of("Authorization", "Host", "Origin");
+    private static final Set<String> CONSUL_FIELDS =
+            Set.of("Checks", "CreateIndex", "Flags", "LockDelay", "LockIndex", "ModifyIndex");
 
     @Test
     void everyLinkHasATarget() throws IOException {
@@ -35,6 +37,7 @@ final class DocumentsTest {
     @Test
     void everyNamedClassExists() throws IOException {
         Set<String> known = new HashSet<>(HTTP_HEADERS);
+        known.addAll(CONSUL_FIELDS);
         for (Path source : RepositoryFiles.endingWith(".java")) {
             known.addAll(findAll(source, "\\b(?:class|record|interface|enum) ([A-Z]\\w+)"));
             known.addAll(findAll(source, "^import [a-z0-9.]+([A-Z]\\w+);"));
