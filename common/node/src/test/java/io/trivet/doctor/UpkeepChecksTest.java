@@ -43,7 +43,7 @@ final class UpkeepChecksTest {
         }
 
         void gauge(String name, double value, String... labels) {
-            metrics.gauge(name, "", this, node -> value, labels);
+            metrics.gauge(name, "", () -> value, labels);
         }
 
         NodeInventory inventory() {
