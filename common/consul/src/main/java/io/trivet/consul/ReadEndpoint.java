@@ -10,18 +10,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
-final class ReadEndpoint implements Route.Endpoint {
+record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watches) implements Route.Endpoint {
     /** {@code IDLE_TIMEOUT} may close a connection that is silent for 30 s. Timers can be a little late (I7). */
     private static final long MAX_WAIT_MILLIS = 29_000;
 
     /** No response has a higher index, and raising it could overflow. */
     private static final long MAX_INDEX = 1L << 62;
 
-    private final HttpApi.Services services;
-    private final Map<ConsulQuery, QueryWatch> watches = new HashMap<>();
-
     ReadEndpoint(HttpApi.Services services) {
-        this.services = services;
+        this(services, new HashMap<>());
     }
 
     @Override
@@ -40,9 +37,9 @@ final class ReadEndpoint implements Route.Endpoint {
         }
         request.caller().turn().leave();
         long waitMillis = wait.isZero() ? MAX_WAIT_MILLIS : Math.min(MAX_WAIT_MILLIS, wait.toMillis());
-        return watches.computeIfAbsent(query, first -> new QueryWatch(services, query, () -> watches.remove(query)))
-                .await(request, index, waitMillis)
-                .map(result -> query.toResponse(result, index));
+        QueryWatch watch = watches.computeIfAbsent(
+                query, first -> new QueryWatch(services, query, request.caller(), () -> watches.remove(query)));
+        return watch.await(request, index, waitMillis).map(result -> query.toResponse(result, index));
     }
 
     private static String orZero(ApiRequest request, String name) {
