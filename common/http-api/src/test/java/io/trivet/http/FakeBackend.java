@@ -13,6 +13,8 @@ import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.telemetry.HealthCheckRegistry.Check;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -106,13 +108,9 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Report live() {
-        return new Report(List.of(new Check("event loop", true, "")));
-    }
-
-    @Override
     public Report ready() {
-        return new Report(List.of(new Check(readinessCheck, ready, ready ? "" : "No map has been seen yet.")));
+        return new Report(List.of(
+                new Check(readinessCheck, ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
     }
 
     @Override

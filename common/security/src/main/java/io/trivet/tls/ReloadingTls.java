@@ -104,8 +104,7 @@ public final class ReloadingTls implements AutoCloseable {
             metrics.gauge(
                     "certificate.expiry.timestamp.seconds",
                     "Unix time at which a certificate in use expires",
-                    this,
-                    tls -> tls.expiryByKind.get(kind).time().getEpochSecond(),
+                    () -> expiryByKind.get(kind).time().getEpochSecond(),
                     "setting",
                     files.setting(),
                     "kind",

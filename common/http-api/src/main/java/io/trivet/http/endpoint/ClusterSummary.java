@@ -41,10 +41,4 @@ final class ClusterSummary {
                 .filter(assignment -> assignment.config().isJoint())
                 .count();
     }
-
-    static long replicaCount(ClusterMap map, int worker) {
-        return map.partitions().stream()
-                .filter(assignment -> assignment.config().isReplica(worker))
-                .count();
-    }
 }

@@ -5,10 +5,12 @@ import io.trivet.auth.UsersJson;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Serves the health probes, the diagnosis, the metrics, the OpenAPI document and the caller's permissions. */
 public final class MonitoringEndpoints {
@@ -20,8 +22,9 @@ public final class MonitoringEndpoints {
         this.openApi = openApi;
     }
 
+    /** A node that answers is alive. */
     public ApiResponse live() {
-        return toResponse(telemetry.live());
+        return toResponse(new Report(List.of()));
     }
 
     public ApiResponse ready() {
@@ -54,11 +57,14 @@ public final class MonitoringEndpoints {
         return ApiResponse.of(200).body("application/yaml", openApi);
     }
 
-    private static ApiResponse toResponse(TelemetrySource.Report report) {
+    private static ApiResponse toResponse(Report report) {
         JsonArray checks = new JsonArray();
         report.checks().forEach(check -> {
-            JsonObject json = new JsonObject().put("name", check.name()).put("status", check.healthy() ? "UP" : "DOWN");
-            checks.add(check.text().isEmpty() ? json : json.put("text", check.text()));
+            JsonObject json = new JsonObject()
+                    .put("name", check.name())
+                    .put("status", check.problem().isEmpty() ? "UP" : "DOWN");
+            check.problem().ifPresent(text -> json.put("text", text));
+            checks.add(json);
         });
         JsonObject json = new JsonObject().put("status", report.isHealthy() ? "UP" : "DOWN");
         return ApiResponse.json(report.isHealthy() ? 200 : 503, json.put("checks", checks));

@@ -1,5 +1,7 @@
 package io.trivet.http.lock;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action.Acquire;
 import io.trivet.core.data.Operation.Action.OnLock;
@@ -29,7 +31,7 @@ public final class LockParameters {
 
     static String name(ApiRequest request) {
         if (request.pathVariable().isEmpty()) {
-            throw malformed("The lock needs a name, as in /v1/locks/nightly.");
+            throw malformedParameter("The lock needs a name, as in /v1/locks/nightly.");
         }
         return RequestFieldParser.keyFromPath(request.pathVariable()).text();
     }
@@ -41,7 +43,7 @@ public final class LockParameters {
     public static String prefix(Optional<String> given) {
         String prefix = given.orElse(DEFAULT_PREFIX);
         if (!prefix.endsWith("/")) {
-            throw malformed("'prefix' must end with a slash, as in shop/locks/.");
+            throw malformedParameter("'prefix' must end with a slash, as in shop/locks/.");
         }
         return prefix;
     }
@@ -50,8 +52,8 @@ public final class LockParameters {
         return request.query()
                 .get(LEASE_ID)
                 .flatMap(RequestFieldParser::uuid)
-                .orElseThrow(() ->
-                        malformed("'lease_id' is required. Use the UUID that you got when you acquired the lock."));
+                .orElseThrow(() -> malformedParameter(
+                        "'lease_id' is required. Use the UUID that you got when you acquired the lock."));
     }
 
     /**
@@ -67,7 +69,7 @@ public final class LockParameters {
                 .orElseGet(UUID::randomUUID);
         String owner = query.get("owner").orElse("");
         if (owner.length() > MAX_OWNER_CHARS) {
-            throw malformed("'owner' must have at most " + MAX_OWNER_CHARS + " characters.");
+            throw malformedParameter("'owner' must have at most " + MAX_OWNER_CHARS + " characters.");
         }
         return new Acquire(
                 leaseId,
@@ -78,9 +80,5 @@ public final class LockParameters {
                         .map(RequestFieldParser::lockWaitMillis)
                         .orElse(0L)
                         .intValue());
-    }
-
-    private static ProblemException malformed(String detail) {
-        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
     }
 }

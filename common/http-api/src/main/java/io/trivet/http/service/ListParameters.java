@@ -1,18 +1,17 @@
 package io.trivet.http.service;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.KeyListing;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.server.StrictDecoding;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -32,12 +31,23 @@ public record ListParameters(Bytes after, int limit, boolean values) {
     }
 
     public static KeySpan span(QueryParameters query) {
-        // An unset variable in a script must not widen a deletion, so a bound must be a key.
-        Function<String, Bytes> key =
-                name -> query.get(name).map(RequestFieldParser::key).orElse(Bytes.EMPTY);
+        Bytes start = keyPart(query, "start");
+        Bytes end = keyPart(query, "end");
+        if (!end.isEmpty() && start.compareTo(end) > 0) {
+            throw malformedParameter(
+                    "'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
+        }
         Bytes prefix = Bytes.utf8(query.get("prefix").orElse(""));
-        boolean reverse = flag(query, "reverse");
-        return new KeySpan(prefix, key.apply("start"), key.apply("end"), reverse, key.apply("delimiter"), Bytes.EMPTY);
+        return new KeySpan(prefix, start, end, flag(query, "reverse"), keyPart(query, "delimiter"), Bytes.EMPTY);
+    }
+
+    /** Rejects an empty text, because an unset variable in a script must not widen a deletion. */
+    private static Bytes keyPart(QueryParameters query, String name) {
+        Bytes bytes = Bytes.utf8(query.get(name).orElse(""));
+        if (query.has(name) && (bytes.isEmpty() || bytes.length() > RequestFieldParser.MAX_KEY_BYTES)) {
+            throw malformedParameter("'" + name + "' must have 1 to " + RequestFieldParser.MAX_KEY_BYTES + " bytes.");
+        }
+        return bytes;
     }
 
     public static String encodeToken(Bytes lastKey) {
@@ -59,7 +69,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
             }
             throw new IllegalArgumentException("not a page token");
         } catch (IllegalArgumentException noToken) {
-            throw malformed("'after' must be the 'next' value of the previous page.");
+            throw malformedParameter("'after' must be the 'next' value of the previous page.");
         }
     }
 
@@ -71,7 +81,7 @@ public record ListParameters(Bytes after, int limit, boolean values) {
         return switch (query.get(name).orElse("false")) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw malformed("'" + name + "' must be true or false.");
+            default -> throw malformedParameter("'" + name + "' must be true or false.");
         };
     }
 
@@ -96,9 +106,5 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                             kept.subList(0, limit),
                             Optional.of(encodeToken(kept.get(limit - 1).key())));
         }
-    }
-
-    private static ProblemException malformed(String detail) {
-        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
     }
 }
