@@ -3,14 +3,13 @@ package io.trivet.http;
 import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.telemetry.HealthCheckRegistry;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.trivet.telemetry.Metrics;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,7 +23,6 @@ public final class NodeTelemetry implements TelemetrySource {
     private final Supplier<Future<JsonObject>> diagnosis;
     private final Supplier<Future<JsonObject>> description;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
-    private final Queue<LongSupplier> sources = new ConcurrentLinkedQueue<>();
 
     public NodeTelemetry(
             HealthCheckRegistry health,
@@ -40,13 +38,8 @@ public final class NodeTelemetry implements TelemetrySource {
     private record RequestLabels(String route, String method, int status) {}
 
     @Override
-    public Report live() {
-        return report(health.liveness());
-    }
-
-    @Override
     public Report ready() {
-        return report(health.readiness());
+        return health.readiness();
     }
 
     @Override
@@ -74,14 +67,12 @@ public final class NodeTelemetry implements TelemetrySource {
 
     @Override
     public void gauge(String name, String help, LongSupplier value) {
-        metrics.gauge(name, help, value, LongSupplier::getAsLong);
+        metrics.gauge(name, help, value::getAsLong);
     }
 
     @Override
     public void counter(String name, String help, LongSupplier value, String... labels) {
-        // Micrometer holds only a weak reference to the supplier.
-        sources.add(value);
-        metrics.functionCounter(name, help, value, LongSupplier::getAsLong, labels);
+        metrics.functionCounter(name, help, value::getAsLong, labels);
     }
 
     private Timer timer(RequestLabels labels) {
@@ -94,12 +85,5 @@ public final class NodeTelemetry implements TelemetrySource {
                 labels.method,
                 "status",
                 Integer.toString(labels.status));
-    }
-
-    private static Report report(HealthCheckRegistry.Report report) {
-        return new Report(report.checks().stream()
-                .map(check -> new Check(
-                        check.name(), check.problem().isEmpty(), check.problem().orElse("")))
-                .toList());
     }
 }

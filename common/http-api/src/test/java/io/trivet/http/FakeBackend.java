@@ -13,6 +13,8 @@ import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WorkerStorageClient;
+import io.trivet.telemetry.HealthCheckRegistry.Check;
+import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -32,6 +35,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
+    final AtomicInteger pages = new AtomicInteger();
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
     volatile String readinessCheck = "map";
@@ -46,6 +50,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Future<Page> page(Query query) {
+        pages.incrementAndGet();
         failure.ifPresent(thrown -> {
             throw thrown;
         });
@@ -103,13 +108,9 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Report live() {
-        return new Report(List.of(new Check("event loop", true, "")));
-    }
-
-    @Override
     public Report ready() {
-        return new Report(List.of(new Check(readinessCheck, ready, ready ? "" : "No map has been seen yet.")));
+        return new Report(List.of(
+                new Check(readinessCheck, ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
     }
 
     @Override

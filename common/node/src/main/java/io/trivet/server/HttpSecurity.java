@@ -47,14 +47,12 @@ final class HttpSecurity {
         metrics.gauge(
                 "oidc.provider.down",
                 "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0",
-                oidc,
-                verifier -> verifier.map(OidcVerifier::isProviderUp).orElse(true) ? 0 : 1);
+                () -> oidc.map(OidcVerifier::isProviderUp).orElse(true) ? 0 : 1);
         for (AuditLog.Loss reason : AuditLog.Loss.values()) {
             metrics.functionCounter(
                     "audit.lost",
                     "Lines that are missing from the audit log",
-                    auditor,
-                    source -> source.map(active -> active.log().lost(reason)).orElse(0L),
+                    () -> auditor.map(active -> active.log().lost(reason)).orElse(0L),
                     "reason",
                     reason.label());
         }

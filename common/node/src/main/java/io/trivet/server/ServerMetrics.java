@@ -8,10 +8,8 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.NodeList;
-import io.trivet.memory.MemoryBudget;
 import io.trivet.telemetry.Metrics;
 import io.trivet.transport.cluster.ClusterConnection;
-import io.trivet.transport.rpc.RelayTransport;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
@@ -27,46 +25,33 @@ public final class ServerMetrics {
         metrics.gauge(
                 "operations.active",
                 "Client operations in progress",
-                loops,
-                all -> all.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
-        metrics.gauge("watchers", "Open watch streams and long polls", loops, GatewayLoop::countWatchers);
-        metrics.gauge(
-                "map.version",
-                "Version of the newest cluster map on this node",
-                membership.maps(),
-                ClusterMapTracker::version);
+                () -> loops.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
+        metrics.gauge("watchers", "Open watch streams and long polls", () -> GatewayLoop.countWatchers(loops));
+        metrics.gauge("map.version", "Version of the newest cluster map on this node", membership.maps()::version);
         metrics.gauge(
                 "memory.budget.bytes",
                 "Bytes that this node may hold for clients and other nodes",
-                endpoint.memory(),
-                MemoryBudget::limit);
-        metrics.gauge(
-                "memory.used.bytes",
-                "Bytes of the memory budget that are in use",
-                endpoint.memory(),
-                MemoryBudget::used);
+                endpoint.memory()::limit);
+        metrics.gauge("memory.used.bytes", "Bytes of the memory budget that are in use", endpoint.memory()::used);
         metrics.gauge(
                 "cluster.relayed.nodes",
                 "Nodes that this node reaches only through a third node",
-                membership.relays(),
-                RelayTransport::relayedNodes);
+                membership.relays()::relayedNodes);
         registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
     }
 
     static void registerRelease(Metrics metrics, ClusterMapTracker maps) {
         Release own = Release.OWN;
-        metrics.gauge("build.info", "Always 1; the label names the release", own, any -> 1, "version", own.name());
+        metrics.gauge("build.info", "Always 1; the label names the release", () -> 1, "version", own.name());
         metrics.gauge(
                 "cluster.version",
                 "Cluster version in the newest cluster map on this node",
-                maps,
-                known -> known.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
+                () -> maps.newest().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER));
         metrics.gauge(
                 "cluster.version.supported",
                 "Highest cluster version of this node's release; an upgrade is finalized once the cluster has it",
-                own,
-                Release::highest);
+                own::highest);
     }
 
     /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */
@@ -74,25 +59,22 @@ public final class ServerMetrics {
         metrics.gauge(
                 "partitions",
                 "Partitions of the cluster",
-                cluster,
-                view -> countPartitions(
-                        view, health -> health.map().partitions().size()));
+                () -> countPartitions(
+                        cluster, health -> health.map().partitions().size()));
         metrics.gauge(
                 "partitions.unavailable",
                 "Partitions without a majority of live replicas; this node answers 503 for their keys",
-                cluster,
-                view -> countPartitions(view, health -> health.unavailable().count()));
+                () -> countPartitions(cluster, health -> health.unavailable().count()));
         metrics.gauge(
                 "partitions.under.replicated",
                 "Partitions with fewer live replicas than configured",
-                cluster,
-                view -> countPartitions(view, health -> health.underReplicated().count()));
+                () -> countPartitions(
+                        cluster, health -> health.underReplicated().count()));
         metrics.gauge(
                 "partitions.zone.dependent",
                 "Partitions with a majority of their replicas in one of several zones",
-                cluster,
-                view -> countPartitions(
-                        view,
+                () -> countPartitions(
+                        cluster,
                         health -> ZoneRisk.partitionsByZone(health.map()).values().stream()
                                 .reduce(0L, Long::sum)));
     }
@@ -109,37 +91,26 @@ public final class ServerMetrics {
         connection.withCertificates(certificates -> certificates.registerMetrics(metrics));
         ClusterConnection.Counters counters = connection.counters();
         metrics.functionCounter(
-                "cluster.joins",
-                "Times that this node has joined the cluster",
-                counters,
-                ClusterConnection.Counters::sessions);
+                "cluster.joins", "Times that this node has joined the cluster", counters.sessions()::sum);
+        metrics.functionCounter("cluster.messages.sent", "Messages sent to other nodes", counters.sent()::sum);
         metrics.functionCounter(
-                "cluster.messages.sent", "Messages sent to other nodes", counters, ClusterConnection.Counters::sent);
-        metrics.functionCounter(
-                "cluster.messages.received",
-                "Messages received from other nodes",
-                counters,
-                ClusterConnection.Counters::received);
+                "cluster.messages.received", "Messages received from other nodes", counters.received()::sum);
         metrics.functionCounter(
                 "cluster.messages.dropped",
                 "Received messages that were dropped as late, malformed or too many",
-                counters,
-                ClusterConnection.Counters::dropped);
+                counters.dropped()::sum);
         metrics.gauge(
                 "cluster.hazelcast.members",
                 "Nodes that Hazelcast counts; 0 while this node is joining",
-                connection,
-                ClusterConnection::memberCount);
+                connection::memberCount);
         metrics.gauge(
                 "cluster.reachable.nodes",
                 "Nodes with a recent heartbeat, including this node",
-                nodeList,
-                nodes -> nodes.liveNodes().size());
+                () -> nodeList.liveNodes().size());
         metrics.gauge(
                 "cluster.round.trip.seconds",
                 "Round trip to the most distant worker of another zone; 0 below 5 ms",
-                nodeList,
-                nodes -> nodes.roundTrips().longestMillis() / 1_000.0);
+                () -> nodeList.roundTrips().longestMillis() / 1_000.0);
     }
 
     public static void registerEndpoint(Metrics metrics, String name, RpcMetrics counters) {
@@ -147,8 +118,7 @@ public final class ServerMetrics {
             metrics.functionCounter(
                     "rpc." + count.name().toLowerCase(Locale.ROOT).replace('_', '.'),
                     describe(count),
-                    counters,
-                    all -> all.get(count),
+                    () -> counters.get(count),
                     "endpoint",
                     name);
         }

@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import static io.trivet.http.server.ProblemException.malformedParameter;
+
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchCursor;
@@ -68,8 +70,7 @@ public final class WatchEndpoint implements Endpoint {
     }
 
     private static ProblemException invalidEventId() {
-        return new ProblemException(
-                ProblemType.MALFORMED_PARAMETER,
+        return malformedParameter(
                 "The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
     }
 

@@ -63,8 +63,7 @@ public final class Https {
                     metrics.functionCounter(
                             "https.handshakes.failed",
                             "TLS handshakes of HTTP clients that did not finish",
-                            https,
-                            Https::failedHandshakes);
+                            https::failedHandshakes);
                     return https;
                 });
     }

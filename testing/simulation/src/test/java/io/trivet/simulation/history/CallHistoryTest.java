@@ -10,6 +10,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
 import io.trivet.simulation.history.RandomHistory.Mixture;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,9 @@ class CallHistoryTest {
                 new Operation.Action.Put(Bytes.of(new byte[] {0, ' ', ':', '%', ';', '#', -1}), "text/plain; x", 7);
         history.finish(begin(Bytes.utf8("# ä"), odd, 1), CallResult.seen(Bytes.EMPTY, RowStamp.NONE, 0), 9);
         history.save(file);
-        assertEquals(history.calls(), CallHistory.load(file));
-        assertEquals(calls, CallHistory.load(file).subList(0, 500));
+        List<RecordedCall> loaded =
+                Files.readAllLines(file).stream().map(CallParser::parse).toList();
+        assertEquals(history.calls(), loaded);
+        assertEquals(calls, loaded.subList(0, 500));
     }
 }

@@ -6,6 +6,8 @@ import io.trivet.system.chaos.ChaosFault;
 import io.trivet.system.chaos.ChaosFaultGenerator;
 import io.trivet.system.chaos.CheckedLoad;
 import io.trivet.system.chaos.LoadPace;
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.consul.SessionLoad;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.support.ProgressLog;
@@ -29,6 +31,8 @@ public final class SiteRound implements AutoCloseable {
     private final CheckedLoad load;
     private final ChaosFaultGenerator faults;
     private final LockedCounter locks;
+    private final ClientEventLoop sessionLoop = new ClientEventLoop();
+    private final SessionLoad sessions;
     private final ShortWatches watches;
     private final SiteWriter writer;
     private final TimedCalls transactions;
@@ -45,6 +49,8 @@ public final class SiteRound implements AutoCloseable {
         faults = load.faults(Optional.empty(), random.split());
         load.start();
         locks = new LockedCounter(site.client());
+        sessions = new SessionLoad(
+                sessionLoop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(1));
         watches = new ShortWatches(site.client());
         writer = new SiteWriter(site);
         transactions = TimedCalls.ofTransactions(site.client());
@@ -70,6 +76,7 @@ public final class SiteRound implements AutoCloseable {
     public void stop(Duration time) {
         assertTrue(load.hasCheckedEnough(time), "Too few transfers, reads, snapshots or backups succeeded.");
         load.stop();
+        progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
         writer.stop();
         progress.log("%s; %s; %s.", writer, locks.stopAndVerify(), watches.stopAndVerify());
         progress.log("%s: %s; %s.", site.name(), transactions.stopAndVerify(), lists.stopAndVerify());
@@ -87,6 +94,8 @@ public final class SiteRound implements AutoCloseable {
 
     @Override
     public void close() {
+        sessions.close();
+        sessionLoop.close();
         load.close();
     }
 }
