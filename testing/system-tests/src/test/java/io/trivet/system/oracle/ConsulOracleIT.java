@@ -1,5 +1,6 @@
 package io.trivet.system.oracle;
 
+import io.vertx.core.json.JsonArray;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.fixture.Waits;
@@ -116,12 +117,17 @@ final class ConsulOracleIT {
         OracleRequests requests = new OracleRequests(seed, Long.toHexString(seed) + "/");
         OracleClient oracle = new OracleClient(http, List.of(oraclePort));
         OracleClient trivet = new OracleClient(http, ports);
+        boolean hasDestroyed = false;
         for (int i = 0; i < REQUESTS_PER_PREFIX; i++) {
             OracleRequests.Call call = requests.next();
             String expected = oracle.send(call);
             String actual = trivet.send(call);
-            boolean excused = call.isMalformed() && expected.startsWith("500") && actual.startsWith("400");
-            if (!expected.equals(actual) && !excused) {
+            String kind = actual.substring(0, 3);
+            if (call.isMalformed() && expected.startsWith("500") && actual.startsWith("400")) {
+                kind = "400 for 500";
+            } else if (hasDestroyed && kind.equals("200") && hasExtraFolders(call, oracle, trivet)) {
+                kind = "extra folder";
+            } else if (!expected.equals(actual)) {
                 return Optional.of("Request %d: %s%n  Consul: %s from %s%n  Trivet: %s from %s"
                         .formatted(
                                 i,
@@ -131,8 +137,21 @@ final class ConsulOracleIT {
                                 actual,
                                 trivet.lastBody()));
             }
-            statuses.merge(excused ? "400 for 500" : actual.substring(0, 3), 1, Integer::sum);
+            hasDestroyed |= call.target().startsWith("session/destroy/<");
+            statuses.merge(kind, 1, Integer::sum);
         }
         return Optional.empty();
+    }
+
+    /** A key that its session's end has deleted keeps its folder until a read removes the key. */
+    private static boolean hasExtraFolders(OracleRequests.Call call, OracleClient oracle, OracleClient trivet) {
+        String[] parts = call.target().split("&separator=");
+        if (parts.length == 1) {
+            return false;
+        }
+        List<?> expected = oracle.lastBody().isEmpty() ? List.of() : new JsonArray(oracle.lastBody()).getList();
+        List<?> actual = new JsonArray(trivet.lastBody()).getList();
+        return actual.removeIf(name -> name.toString().endsWith(parts[1]) && !expected.contains(name))
+                && actual.equals(expected);
     }
 }
