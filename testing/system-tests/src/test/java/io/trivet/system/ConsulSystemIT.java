@@ -1,5 +1,12 @@
 package io.trivet.system;
 
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterAll;
+import io.trivet.system.cluster.ClientEventLoop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -28,11 +35,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks the sessions and blocking queries of {@code CONSUL_PORT} on three real nodes. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsulSystemIT {
     private static final int MAX_FAULT_MILLIS = 8_000;
     private static final int HOLDERS_PER_FAULT = 5;
@@ -42,7 +49,7 @@ class ConsulSystemIT {
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;
-    private ConsulClient consul;
+    
 
     private enum Fault {
         PAUSE,
@@ -50,22 +57,23 @@ class ConsulSystemIT {
         CUT
     }
 
-    @BeforeEach
+    @BeforeAll
     void start() throws IOException {
         fixture = new ClusterFixture(0, 3, Path.of("target", "consul-logs"));
         cluster = fixture.cluster();
-        consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
+        
         LoopbackCut.prepare(cluster);
         cluster.start(TlsMode.OFF, "--consul");
     }
 
-    @AfterEach
+    @AfterAll
     void stop() {
         fixture.close();
     }
 
     @Test
-    void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
+    @Order(3)
+void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
         long seed = Long.getLong("seed", System.currentTimeMillis());
         Random random = new Random(seed);
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
@@ -88,7 +96,8 @@ class ConsulSystemIT {
 
     /** A fault lasts for a random time, and then until the locks have changed hands despite it. */
     private void inject(Fault fault, SessionLoad load, Random random) {
-        load.awaitHolders(4 * HOLDERS_PER_FAULT);
+        fixture.inspector().awaitSettled();
+load.awaitHolders(4 * HOLDERS_PER_FAULT);
         NodeUnderTest node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
         List<String> names = List.of(node.name());
         Runnable wait = () -> {
@@ -110,9 +119,11 @@ class ConsulSystemIT {
     }
 
     @Test
-    void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
+    @Order(2)
+void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
         assumeTrue(LoopbackCut.isAvailable(), "A cut needs root and iptables.");
-        NodeUnderTest node = cluster.node("w1");
+        ConsulClient consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
+NodeUnderTest node = cluster.node("w1");
         String session = new JsonObject(consul.put(node, "/v1/session/create", "{\"TTL\": \"1h\"}")
                         .text())
                 .getString("ID");
@@ -136,9 +147,11 @@ class ConsulSystemIT {
 
     /** With {@code -Dlong}, this also prints the CPU time that the queries cost while nothing changes. */
     @Test
-    void aThousandBlockingQueriesSeeEachChange() throws IOException {
+    @Order(1)
+void aThousandBlockingQueriesSeeEachChange() throws IOException {
         fixture.run(() -> {
-            try (BlockingQueries queries = new BlockingQueries(consul, cluster.nodes())) {
+            try (ClientEventLoop loop = new ClientEventLoop()) {
+BlockingQueries queries = new BlockingQueries(loop, cluster.nodes());
                 for (int prefixes : List.of(BlockingQueries.PREFIXES, 1)) {
                     List<Long> millis = Stream.generate(() -> queries.change(prefixes))
                             .limit(TestRun.LONG ? 20 : 3)
@@ -158,7 +171,7 @@ class ConsulSystemIT {
     }
 
     private void measureIdleCpu(String with) {
-        TimedWait.sleep(IDLE_TIME.dividedBy(2)); // The earlier waits end.
+        
         long before = cpuMillis();
         TimedWait.sleep(IDLE_TIME);
         fixture.log(

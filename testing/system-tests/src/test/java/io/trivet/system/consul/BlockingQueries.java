@@ -1,5 +1,7 @@
 package io.trivet.system.consul;
 
+import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.local.tools.HttpAccess;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.trivet.fixture.Waits;
@@ -16,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
 /** Keeps ten blocking queries open on each of 100 prefixes. The queries of one prefix are spread over all nodes. */
-public final class BlockingQueries implements AutoCloseable {
+public final class BlockingQueries  {
     public static final int PREFIXES = 100;
     private static final int QUERIES = 10 * PREFIXES;
 
@@ -31,11 +33,11 @@ public final class BlockingQueries implements AutoCloseable {
     private final List<NodeUnderTest> nodes;
     private long flags;
     private volatile boolean staggered;
-    private volatile boolean closed;
+    
 
-    /** Returns when each query has its first result. */
-    public BlockingQueries(ConsulClient consul, List<NodeUnderTest> nodes) {
-        this.consul = consul;
+    /** Returns when each query has its first result. The queries end when you close the loop. */
+    public BlockingQueries(ClientEventLoop loop, List<NodeUnderTest> nodes) {
+        this.consul = new ConsulClient(loop, HttpAccess.PLAIN, Duration.ofMinutes(1));
         this.nodes = nodes;
         write(PREFIXES);
         // The lowest index that can block.
@@ -50,7 +52,7 @@ public final class BlockingQueries implements AutoCloseable {
             boolean changed = !reply.text().equals(last.text());
             if (reply.status() != 200 || Long.signum(reply.index() - last.index()) != (changed ? 1 : 0)) {
                 failures.add(reply + " after " + last);
-            } else if (!closed) {
+            } else {
                 ask(
                         query,
                         reply,
@@ -96,8 +98,5 @@ public final class BlockingQueries implements AutoCloseable {
         });
     }
 
-    @Override
-    public void close() {
-        closed = true;
-    }
+    
 }
