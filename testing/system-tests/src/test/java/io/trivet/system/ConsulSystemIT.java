@@ -1,12 +1,5 @@
 package io.trivet.system;
 
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import io.trivet.system.cluster.ClientEventLoop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.LoopbackCut;
@@ -35,7 +29,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Checks the sessions and blocking queries of {@code CONSUL_PORT} on three real nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -49,7 +49,6 @@ class ConsulSystemIT {
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;
-    
 
     private enum Fault {
         PAUSE,
@@ -61,7 +60,7 @@ class ConsulSystemIT {
     void start() throws IOException {
         fixture = new ClusterFixture(0, 3, Path.of("target", "consul-logs"));
         cluster = fixture.cluster();
-        
+
         LoopbackCut.prepare(cluster);
         cluster.start(TlsMode.OFF, "--consul");
     }
@@ -73,7 +72,7 @@ class ConsulSystemIT {
 
     @Test
     @Order(3)
-void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
+    void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
         long seed = Long.getLong("seed", System.currentTimeMillis());
         Random random = new Random(seed);
         List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
@@ -97,7 +96,7 @@ void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
     /** A fault lasts for a random time, and then until the locks have changed hands despite it. */
     private void inject(Fault fault, SessionLoad load, Random random) {
         fixture.inspector().awaitSettled();
-load.awaitHolders(4 * HOLDERS_PER_FAULT);
+        load.awaitHolders(4 * HOLDERS_PER_FAULT);
         NodeUnderTest node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
         List<String> names = List.of(node.name());
         Runnable wait = () -> {
@@ -120,10 +119,10 @@ load.awaitHolders(4 * HOLDERS_PER_FAULT);
 
     @Test
     @Order(2)
-void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
+    void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
         assumeTrue(LoopbackCut.isAvailable(), "A cut needs root and iptables.");
         ConsulClient consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
-NodeUnderTest node = cluster.node("w1");
+        NodeUnderTest node = cluster.node("w1");
         String session = new JsonObject(consul.put(node, "/v1/session/create", "{\"TTL\": \"1h\"}")
                         .text())
                 .getString("ID");
@@ -148,10 +147,10 @@ NodeUnderTest node = cluster.node("w1");
     /** With {@code -Dlong}, this also prints the CPU time that the queries cost while nothing changes. */
     @Test
     @Order(1)
-void aThousandBlockingQueriesSeeEachChange() throws IOException {
+    void aThousandBlockingQueriesSeeEachChange() throws IOException {
         fixture.run(() -> {
             try (ClientEventLoop loop = new ClientEventLoop()) {
-BlockingQueries queries = new BlockingQueries(loop, cluster.nodes());
+                BlockingQueries queries = new BlockingQueries(loop, cluster.nodes());
                 for (int prefixes : List.of(BlockingQueries.PREFIXES, 1)) {
                     List<Long> millis = Stream.generate(() -> queries.change(prefixes))
                             .limit(TestRun.LONG ? 20 : 3)
@@ -171,7 +170,7 @@ BlockingQueries queries = new BlockingQueries(loop, cluster.nodes());
     }
 
     private void measureIdleCpu(String with) {
-        
+
         long before = cpuMillis();
         TimedWait.sleep(IDLE_TIME);
         fixture.log(

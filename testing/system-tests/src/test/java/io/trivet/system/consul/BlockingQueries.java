@@ -1,10 +1,10 @@
 package io.trivet.system.consul;
 
-import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.local.tools.HttpAccess;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.trivet.fixture.Waits;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.consul.ConsulClient.Reply;
 import io.vertx.core.json.JsonArray;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
 /** Keeps ten blocking queries open on each of 100 prefixes. The queries of one prefix are spread over all nodes. */
-public final class BlockingQueries  {
+public final class BlockingQueries {
     public static final int PREFIXES = 100;
     private static final int QUERIES = 10 * PREFIXES;
 
@@ -33,7 +33,6 @@ public final class BlockingQueries  {
     private final List<NodeUnderTest> nodes;
     private long flags;
     private volatile boolean staggered;
-    
 
     /** Returns when each query has its first result. The queries end when you close the loop. */
     public BlockingQueries(ClientEventLoop loop, List<NodeUnderTest> nodes) {
@@ -97,6 +96,4 @@ public final class BlockingQueries  {
             return IntStream.range(0, prefixes * QUERIES / PREFIXES).allMatch(query -> seenFlags.get(query) == flags);
         });
     }
-
-    
 }

@@ -16,7 +16,7 @@ import java.util.Objects;
 /** Sends requests to the nodes of a local cluster that was started with {@code --consul}. */
 public final class ConsulClient {
     private static final int PORT_OFFSET = 500;
-    private static final int CONNECTIONS_PER_NODE = 1_000;
+    private static final int CONNECTIONS_PER_NODE = 1_024;
 
     private final ClientEventLoop loop;
     private final LocalHttpClient http;
