@@ -13,15 +13,16 @@ final class ConsulFuzzRequests {
             "|-1|+1|1.5|1e9|0x1|4611686018427387904|9223372036854775807|18446744073709551615|18446744073709551616";
     private static final String ODD_IN_URL = "%|%00|%ff/consul/sessions/|%ed%a0%80|%0d%0aX:1|/|..|a//b|a b|a#b|\u00ff|"
             + "a".repeat(1_024) + "|" + "9".repeat(1_025) + "|" + "a".repeat(20_000) + "|" + ODD_NUMBERS;
-    private static final String ODD_IN_JSON =
-            "null|true|[]|{}|[null]|''|'x'|'\\ud800'|'\\u0000'|'\\u12'|1e999999999|'1ns'|'-1s'|'.s'|'99999999999999999999h'|"
-                    + "[".repeat(2_000) + "|'" + "a".repeat(1_100) + "'|" + ODD_NUMBERS;
+    private static final String ODD_IN_JSON = "null|true|[]|{}|[null]|''|'x'|'\\ud800'|'\\u0000'|'\\u12'|1e999999999|"
+            + "'1ns'|'-1s'|'.s'|'99999999999999999999h'|" + "[".repeat(2_000) + "|'" + "a".repeat(1_100) + "'|"
+            + ODD_NUMBERS;
     private static final String ODD_HEADERS =
-            "X-Consul-Token:|X-Consul-Token: \u00ff x|X-Consul-Namespace: a|Authorization: Basic|Content-Type: x|Content-Encoding: gzip|Content-Length: -1|Transfer-Encoding: gzip|Expect: x|If-Match: a|Idempotency-Key: 1|Host: [|Origin: null|Upgrade: h2c|no colon|X: "
-                    + "x".repeat(20_000);
+            "X-Consul-Token:|X-Consul-Token: \u00ff x|X-Consul-Namespace: a|Authorization: Basic|Content-Type: x|"
+                    + "Content-Encoding: gzip|Content-Length: -1|Transfer-Encoding: gzip|Expect: x|If-Match: a|"
+                    + "Idempotency-Key: 1|Host: [|Origin: null|Upgrade: h2c|no colon|X: " + "x".repeat(20_000);
     private static final String KEYS = "a|a/b|a/c|b";
-    private static final String VERBS =
-            "set|cas|lock|unlock|delete|delete-cas|get|get-or-empty|check-index|check-session|check-not-exists|get-tree";
+    private static final String VERBS = "set|cas|lock|unlock|delete|delete-cas|get|get-or-empty|"
+            + "check-index|check-session|check-not-exists|get-tree";
 
     private final Random random;
     private final List<String> sessions = new ArrayList<>(List.of(new UUID(0, 0).toString()));
