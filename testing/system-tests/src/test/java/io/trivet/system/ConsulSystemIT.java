@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.LoopbackCut;
@@ -28,11 +29,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Checks the sessions and blocking queries of {@code CONSUL_PORT} on three real nodes. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsulSystemIT {
     private static final int MAX_FAULT_MILLIS = 8_000;
     private static final int HOLDERS_PER_FAULT = 5;
@@ -42,7 +49,6 @@ class ConsulSystemIT {
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;
-    private ConsulClient consul;
 
     private enum Fault {
         PAUSE,
@@ -50,21 +56,22 @@ class ConsulSystemIT {
         CUT
     }
 
-    @BeforeEach
+    @BeforeAll
     void start() throws IOException {
         fixture = new ClusterFixture(0, 3, Path.of("target", "consul-logs"));
         cluster = fixture.cluster();
-        consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
+
         LoopbackCut.prepare(cluster);
         cluster.start(TlsMode.OFF, "--consul");
     }
 
-    @AfterEach
+    @AfterAll
     void stop() {
         fixture.close();
     }
 
     @Test
+    @Order(3)
     void sessionsExcludeEachOtherDuringRandomFaults() throws IOException {
         long seed = Long.getLong("seed", System.currentTimeMillis());
         Random random = new Random(seed);
@@ -88,6 +95,7 @@ class ConsulSystemIT {
 
     /** A fault lasts for a random time, and then until the locks have changed hands despite it. */
     private void inject(Fault fault, SessionLoad load, Random random) {
+        fixture.inspector().awaitSettled();
         load.awaitHolders(4 * HOLDERS_PER_FAULT);
         NodeUnderTest node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
         List<String> names = List.of(node.name());
@@ -110,8 +118,10 @@ class ConsulSystemIT {
     }
 
     @Test
+    @Order(2)
     void aHolderLearnsThatItsNodeIsCutOff() throws IOException {
         assumeTrue(LoopbackCut.isAvailable(), "A cut needs root and iptables.");
+        ConsulClient consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
         NodeUnderTest node = cluster.node("w1");
         String session = new JsonObject(consul.put(node, "/v1/session/create", "{\"TTL\": \"1h\"}")
                         .text())
@@ -136,9 +146,11 @@ class ConsulSystemIT {
 
     /** With {@code -Dlong}, this also prints the CPU time that the queries cost while nothing changes. */
     @Test
+    @Order(1)
     void aThousandBlockingQueriesSeeEachChange() throws IOException {
         fixture.run(() -> {
-            try (BlockingQueries queries = new BlockingQueries(consul, cluster.nodes())) {
+            try (ClientEventLoop loop = new ClientEventLoop()) {
+                BlockingQueries queries = new BlockingQueries(loop, cluster.nodes());
                 for (int prefixes : List.of(BlockingQueries.PREFIXES, 1)) {
                     List<Long> millis = Stream.generate(() -> queries.change(prefixes))
                             .limit(TestRun.LONG ? 20 : 3)
@@ -158,7 +170,7 @@ class ConsulSystemIT {
     }
 
     private void measureIdleCpu(String with) {
-        TimedWait.sleep(IDLE_TIME.dividedBy(2)); // The earlier waits end.
+
         long before = cpuMillis();
         TimedWait.sleep(IDLE_TIME);
         fixture.log(
