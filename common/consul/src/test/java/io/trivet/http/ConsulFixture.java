@@ -10,8 +10,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.fixture.Waits;
-import io.trivet.http.backend.HttpApiSettings;
-import io.trivet.http.backend.WatchSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.settings.HostPort;
@@ -50,8 +48,8 @@ abstract class ConsulFixture {
         Authenticator authenticator =
                 new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.empty(), () -> 0);
         server = new HttpTestServer(
-                HttpApiSettings.DEFAULTS,
-                WatchSettings.DEFAULTS,
+                TestSettings.API,
+                TestSettings.WATCH,
                 authenticator,
                 Optional.empty(),
                 Optional.of(auditor));

@@ -142,7 +142,6 @@ public final class ClusterKeyListing implements KeyListing {
 
         /** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
         private Future<Void> requireFit() {
-
             return FutureSequence.repeat(query.span(), rest -> addPage(rest, measured, false))
                     .expecting(listed -> !measured.page().more())
                     .andThen(result -> knownToFit = result.succeeded());
