@@ -34,12 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Reads and writes keys within the deadline, queues and memory of one request. It checks no permissions. */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
     private static final Action GET = new Action.Get();
-    private static final ProblemException UNAVAILABLE = new ProblemException(
+    static final ProblemException UNAVAILABLE = new ProblemException(
             ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
 
     /** An estimate for the objects of a key that a request holds. */
@@ -116,14 +117,15 @@ final class ClusterAccess {
     }
 
     /** Joins all pages. They do not show one moment. */
-    Future<List<ListedKey>> list(KeySpan span, boolean values) {
+    Future<List<ListedKey>> list(KeySpan span, boolean values, Predicate<ListedKey> wanted) {
         List<ListedKey> all = new ArrayList<>();
         Future<Void> listed = FutureSequence.repeat(
                 Bytes.EMPTY,
                 after -> page(span, after, values).map(page -> {
-                    all.addAll(page.items());
+                    List<ListedKey> items = page.items();
+                    items.stream().filter(wanted).forEach(all::add);
                     hold(all);
-                    return page.next().map(more -> all.get(all.size() - 1).key());
+                    return page.next().map(more -> items.get(items.size() - 1).key());
                 }));
         return listed.map(all);
     }
@@ -136,20 +138,19 @@ final class ClusterAccess {
     /** Reserves the memory of a result. A repeated read reuses the memory of the earlier result. */
     void reserve(long bytes) {
         if (bytes > keys.settings().sizes().batch()) {
-            throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.");
+            throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.", "Read fewer keys.");
         } else if (bytes > reservedBytes) {
             ticket.reserveResponse(bytes - reservedBytes);
             reservedBytes = bytes;
         }
     }
 
-    Future<Void> requireUnshared(Bytes key) {
-        return new SiteRecords(this::submit).offer().transform(offer -> {
-            if (offer.succeeded() && offer.result().value().plan().prefixOf(key).isPresent()) {
-                throw ConsulFields.invalid("A session belongs to one site. Lock a key that the sites do not share.");
-            }
-            return offer.succeeded() ? Future.succeededFuture() : Future.failedFuture(UNAVAILABLE);
-        });
+    /** Returns a test for the keys that linked sites share. */
+    Future<Predicate<Bytes>> sharedKeys() {
+        return new SiteRecords(this::submit)
+                .offer()
+                .recover(cause -> Future.failedFuture(UNAVAILABLE))
+                .map(offer -> key -> offer.value().plan().prefixOf(key).isPresent());
     }
 
     /** Returns empty only if the condition has failed, so that the write can never take effect. */
@@ -182,7 +183,8 @@ final class ClusterAccess {
 
     static void requireOneTransaction(int keyCount) {
         if (keyCount > TransactionRequest.MAX_KEYS) {
-            throw ConsulFields.tooLarge("It has more than " + TransactionRequest.MAX_KEYS + " keys and sessions.");
+            throw ConsulFields.tooLarge(
+                    "It has more than " + TransactionRequest.MAX_KEYS + " keys and sessions.", "Split it.");
         }
     }
 

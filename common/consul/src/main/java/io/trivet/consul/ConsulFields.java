@@ -65,8 +65,8 @@ final class ConsulFields {
         return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail + " Nothing was changed.");
     }
 
-    static ProblemException tooLarge(String detail) {
-        return new ProblemException(ProblemType.CONTENT_TOO_LARGE, detail + " Nothing was changed. Split the request.");
+    static ProblemException tooLarge(String detail, String advice) {
+        return new ProblemException(ProblemType.CONTENT_TOO_LARGE, detail + " Nothing was changed. " + advice);
     }
 
     static Bytes prefix(ApiRequest request) {

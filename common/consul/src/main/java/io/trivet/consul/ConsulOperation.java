@@ -50,7 +50,7 @@ record ConsulOperation(Verb verb, Bytes key, Bytes value, long flags, long index
         given.refuse("Trivet has no namespaces. Use key prefixes.", "Namespace", "Partition");
         Bytes value = decode(given.text("Value", ""));
         if (value.length() > maxValueBytes) {
-            throw ConsulFields.tooLarge("A value exceeds MAX_VALUE_SIZE.");
+            throw ConsulFields.tooLarge("A value exceeds MAX_VALUE_SIZE.", "Split it.");
         }
         String name = given.text("Verb", "");
         Verb verb = Stream.of(Verb.values())

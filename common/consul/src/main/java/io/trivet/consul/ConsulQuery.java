@@ -74,17 +74,26 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
         return switch (form) {
             case ENTRY, RAW -> cluster.readAll(Set.of(key));
             case RECURSE -> cluster.snapshot(span);
-            case KEYS -> cluster.list(span, false);
+            case KEYS -> cluster.list(span, false, any -> true);
         };
     }
 
     /** Removes some rows that already appear deleted. After a failure, a later read does it (S7). */
     private static Future<?> removeDeleted(List<ListedKey> items, SessionLookup sessions, ClusterAccess cluster) {
-        var deletes = items.stream()
+        List<ListedKey> deleted = items.stream()
                 .filter(item -> sessions.visible(item).isEmpty() && sessions.lockDelayLeft(item) == 0)
                 .limit(MAX_REMOVED_KEYS)
-                .map(item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag())));
-        return Future.join(deletes.toList()).otherwiseEmpty();
+                .toList();
+        if (deleted.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        // The holder of a shared key may be live at another site.
+        return cluster.sharedKeys()
+                .compose(shared -> Future.join(deleted.stream()
+                        .filter(item -> !shared.test(item.key()))
+                        .map(item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag())))
+                        .toList()))
+                .otherwiseEmpty();
     }
 
     private Result toResult(List<ListedKey> items, SessionLookup sessions) {

@@ -50,6 +50,7 @@ final class QueryWatch {
     private Optional<WatchHub.Subscription> sessionEnds = Optional.empty();
     private Optional<Long> index = Optional.empty();
     private Optional<ConsulQuery.Result> kept = Optional.empty();
+    private Set<Bytes> holders = Set.of();
     private RequestMemory.Ticket keptMemory;
     private Scheduler.Cancellable linger = () -> {};
     private Scheduler.Cancellable due = () -> {};
@@ -90,6 +91,7 @@ final class QueryWatch {
             long next = query.indexFor(clientIndex, index.get());
             if (startedReads == earlierReads) {
                 needsRead |= isTimedOut || next != clientIndex;
+                first = index.filter(same -> next == clientIndex);
                 return;
             }
             first = first.or(() -> index);
@@ -135,13 +137,14 @@ final class QueryWatch {
         return services.watches()
                 .watchers()
                 .watch(new WatchFilter(prefix, false, false), Optional.empty(), listener)
-                .orElseThrow(() -> new ProblemException(ProblemType.UNAVAILABLE, "This node is at MAX_WATCHERS."));
+                .orElseThrow(() -> new ProblemException(
+                        ProblemType.UNAVAILABLE, "This node is stopping, or at MAX_WATCHERS. Use another node."));
     }
 
-    /** Without a kept result, such as during a read, any session may be a holder. */
+    /** During a read, any session may be a holder. */
     private boolean mayEndHolder(Change change) {
         return change.metadata().contentType().equals(ConsulSession.ENDED)
-                && kept.map(result -> result.holders().contains(change.key())).orElse(true);
+                && (index.isEmpty() || holders.contains(change.key()));
     }
 
     private void requestRead() {
@@ -178,6 +181,7 @@ final class QueryWatch {
             sessionEnds = Optional.of(watch(ConsulSession.PREFIX, this::mayEndHolder));
         }
         index = Optional.of(result.index());
+        holders = result.holders();
         kept = Optional.of(result);
         List.copyOf(waiters).forEach(Waiter::check);
         keptMemory = services.memory().newTicket();

@@ -70,9 +70,7 @@ record SessionEndpoints(HttpApi.Services services) {
 
     Future<ApiResponse> list(ApiRequest request) {
         User user = request.caller().user();
-        return new SessionLookup(admit(request))
-                .findAllLive()
-                .map(all -> show(all.stream().filter(session -> session.isUsableBy(user))));
+        return new SessionLookup(admit(request)).findAllLive(user).map(all -> show(all.stream()));
     }
 
     /** Sessions are for users who may write at least one key. */

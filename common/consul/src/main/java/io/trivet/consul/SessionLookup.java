@@ -1,5 +1,6 @@
 package io.trivet.consul;
 
+import io.trivet.auth.User;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ final class SessionLookup {
                     .filter(key -> !hasEnded(key))
                     .toList();
             sessions.values().removeIf(ConsulSession::isLive);
-            return loadAll(records)
+            return loadAll(records, Bytes.EMPTY)
                     .compose(loaded -> records.stream().anyMatch(this::hasEnded)
                             ? readWithHolders(read, named)
                             : Future.succeededFuture(items));
@@ -54,18 +54,21 @@ final class SessionLookup {
         return sessions.containsKey(key) && !sessions.get(key).isLive();
     }
 
-    /** One page of records usually answers for any number of holders, including forged ones. */
-    private Future<Void> loadAll(List<Bytes> records) {
+    /** Many holders, including forged ones, cost only pages of records, which wait in a queue. */
+    private Future<Void> loadAll(List<Bytes> records, Bytes after) {
         if (records.size() <= READS_AT_A_TIME) {
             return FutureSequence.forEachConcurrently(records, this::load);
         }
-        return cluster.page(RECORDS, Bytes.EMPTY, true).compose(page -> {
+        return cluster.page(RECORDS, after, true).compose(page -> {
             TreeMap<Bytes, ListedKey> listed = new TreeMap<>();
             page.items().forEach(item -> listed.put(item.key(), item));
-            Function<Bytes, Future<Void>> find = key -> page.next().isPresent() && listed.ceilingKey(key) == null
-                    ? load(key)
-                    : add(Optional.ofNullable(listed.get(key)));
-            return FutureSequence.forEachInBatches(records, READS_AT_A_TIME, find);
+            List<Bytes> later = records.stream()
+                    .filter(key -> listed.ceilingKey(key) == null)
+                    .toList();
+            return FutureSequence.forEachInBatches(
+                            records, READS_AT_A_TIME, key -> add(Optional.ofNullable(listed.get(key))))
+                    .compose(added ->
+                            page.next().isPresent() ? loadAll(later, listed.lastKey()) : Future.succeededFuture());
         });
     }
 
@@ -73,8 +76,8 @@ final class SessionLookup {
         return load(ConsulSession.keyOf(id)).map(loaded -> live(id));
     }
 
-    Future<List<ConsulSession>> findAllLive() {
-        return cluster.list(RECORDS, true)
+    Future<List<ConsulSession>> findAllLive(User user) {
+        return cluster.list(RECORDS, true, item -> ConsulSession.of(item).isUsableBy(user))
                 .compose(items -> FutureSequence.forEachInBatches(items, item -> add(Optional.of(item))))
                 .map(added -> allLive());
     }
@@ -98,7 +101,8 @@ final class SessionLookup {
         Action end = new Action.Put(
                 stored.value().orElseThrow(), ConsulSession.ENDED, Action.NO_TTL, Optional.of(sameExpiry));
         return cluster.write(stored.key(), end, Precondition.ifNextVersion(stored.version() + 1))
-                .compose(decided -> load(stored.key()));
+                // The client must not take an unknown outcome for that of its own write.
+                .compose(decided -> load(stored.key()), failure -> Future.failedFuture(ClusterAccess.UNAVAILABLE));
     }
 
     Optional<ConsulSession> live(String id) {

@@ -2,7 +2,6 @@ package io.trivet.consul;
 
 import io.trivet.auth.User;
 import io.trivet.consul.ConsulOperation.Verb;
-import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
@@ -72,10 +71,22 @@ final class WriteDraft {
         operations.forEach(operation -> keys.add(operation.key()));
         locks.forEach(lock -> keys.add(delayKey(lock.key())));
         SessionLookup sessions = new SessionLookup(cluster);
-        return FutureSequence.forEachConcurrently(locks, lock -> cluster.requireUnshared(lock.key()))
+        return requireUnshared(locks, cluster)
                 .compose(allowed -> sessions.readWithHolders(() -> cluster.readAll(keys), lockers))
                 .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
                 .compose(result -> result.map(Future::succeededFuture).orElseGet(() -> run(operations, cluster, user)));
+    }
+
+    private static Future<Void> requireUnshared(List<ConsulOperation> locks, ClusterAccess cluster) {
+        if (locks.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return cluster.sharedKeys().map(shared -> {
+            if (locks.stream().map(ConsulOperation::key).anyMatch(shared)) {
+                throw ConsulFields.invalid("A session belongs to one site. Lock a key that the sites do not share.");
+            }
+            return null;
+        });
     }
 
     private static Bytes delayKey(Bytes key) {
@@ -189,7 +200,9 @@ final class WriteDraft {
         if (!stored.containsKey(key)) {
             return Precondition.ifAbsent();
         }
-        return new Precondition(new Tags(List.of(stored.get(key).etag())), NEEDS_HOME, Precondition.ANY_VERSION);
+        // A touch keeps the ETag, but raises the version and the index.
+        ListedKey read = stored.get(key);
+        return new Precondition(new Tags(List.of(read.etag())), NEEDS_HOME, read.version() + 1);
     }
 
     private Result toResult(Map<Bytes, WriteReply> replies) {

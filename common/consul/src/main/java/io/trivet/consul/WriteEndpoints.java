@@ -73,7 +73,7 @@ final class WriteEndpoints {
         request.caller().require(prefix, new Action.Delete());
         request.caller().requireList(prefix);
         ClusterAccess cluster = new ClusterAccess(services, request);
-        return cluster.list(KeySpan.of(prefix, Bytes.EMPTY), false).compose(items -> {
+        return cluster.list(KeySpan.of(prefix, Bytes.EMPTY), false, any -> true).compose(items -> {
             ClusterAccess.requireOneTransaction(items.size());
             List<ConsulOperation> deletes = items.stream()
                     .map(item -> new ConsulOperation(Verb.DELETE, item.key(), Bytes.EMPTY, 0, 0, ""))
@@ -125,20 +125,23 @@ final class WriteEndpoints {
         Supplier<Future<WriteDraft.Result>> attempts = () -> WriteDraft.run(operations, cluster, caller.user());
         Supplier<Future<WriteDraft.Result>> work =
                 () -> services.keys().calls().withOperations(caller, operations.size(), cluster.millisLeft(), attempts);
-        return firstKey.map(key -> afterOtherWriters(key, caller, work))
+        return firstKey.map(key -> afterOtherWriters(key, caller, cluster, work))
                 .orElseGet(work)
                 .andThen(result -> lines.forEach(line -> finishAudit(line, result)));
     }
 
     /** Of all attempts that run together on one key, only one could succeed. So they take turns (K6). */
-    private <T> Future<T> afterOtherWriters(Bytes key, Caller caller, Supplier<Future<T>> work) {
+    private <T> Future<T> afterOtherWriters(Bytes key, Caller caller, ClusterAccess cluster, Supplier<Future<T>> work) {
         Promise<Void> finished = Promise.promise();
         Future<Void> earlier = lastWriters.getOrDefault(key, Future.succeededFuture());
         lastWriters.put(key, finished.future());
-        if (!earlier.isComplete()) {
+        boolean waits = !earlier.isComplete();
+        if (waits) {
             caller.turn().leave();
         }
-        return earlier.compose(turn -> work.get()).andThen(result -> {
+        Future<T> written = earlier.compose(
+                turn -> waits ? services.keys().calls().inNewTurn(caller, cluster.millisLeft(), work) : work.get());
+        return written.andThen(result -> {
             if (!lastWriters.remove(key, finished.future())) {
                 // A direct call would overflow the stack if many writers fail at once.
                 services.scheduler().runAtEndOfTurn(finished::complete);

@@ -48,11 +48,7 @@ abstract class ConsulFixture {
         Authenticator authenticator =
                 new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.empty(), () -> 0);
         server = new HttpTestServer(
-                TestSettings.API,
-                TestSettings.WATCH,
-                authenticator,
-                Optional.empty(),
-                Optional.of(auditor));
+                TestSettings.API, TestSettings.WATCH, authenticator, Optional.empty(), Optional.of(auditor));
 
         port = listen(Optional.empty());
     }

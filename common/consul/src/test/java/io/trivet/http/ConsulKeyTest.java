@@ -14,6 +14,17 @@ import org.junit.jupiter.api.Test;
 
 final class ConsulKeyTest extends ConsulFixture {
     @Test
+    void aTouchBetweenTheReadAndTheWriteFailsACas() {
+        put("kv/k", "old");
+        String cas = "kv/k?cas=" + index(get("kv/k"));
+        interrupt(
+                        () -> send("PUT", cas, "new"),
+                        operation -> !operation.isRead(),
+                        () -> server.post("/v1/kv/k?touch&ttl=100s", OPERATOR).is(200))
+                .hasBody("false");
+    }
+
+    @Test
     void bothPortsServeTheSameKeys() {
         put("kv/a/b/?flags=18446744073709551615&dc=dc1&wait=3000ms", "v").hasBody("true");
         server.get("/v1/kv/a/b/", OPERATOR).hasBody("v");

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class ConsulSecurityTest extends ConsulFixture {
@@ -113,9 +114,11 @@ final class ConsulSecurityTest extends ConsulFixture {
     @Test
     void thousandsOfForgedHoldersCostAReaderFewOperations() {
         hold("own-real", "delete", 0);
+        // These records fill the first page, and the forged IDs follow them.
+        IntStream.range(0, 1_000).forEach(i -> session("release", 0));
         for (int i = 1; i < 10_000; i++) {
             KeyState.Content value =
-                    new KeyState.Content.Value(Bytes.EMPTY, FORGED + new UUID(i, i) + ";consul-behavior=delete");
+                    new KeyState.Content.Value(Bytes.EMPTY, FORGED + new UUID(-i, i) + ";consul-behavior=delete");
             server.workers.states.put(
                     Bytes.utf8("own-" + i),
                     new KeyState(value, RowStamp.NONE, 1, KeyState.NEVER, 0, KeyClock.of(1), RecentOperations.NONE));
@@ -123,7 +126,7 @@ final class ConsulSecurityTest extends ConsulFixture {
         server.workers.sends.set(0);
         assertEquals(
                 1, new JsonArray(get("kv/own-?recurse&token=reader").is(200).text()).size());
-        assertEquals(64, server.workers.sends.get());
+        assertEquals(1 + 64, server.workers.sends.get(), "the plan of the sites, and the removals");
     }
 
     @Test

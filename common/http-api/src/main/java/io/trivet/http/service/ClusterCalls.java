@@ -79,17 +79,23 @@ public final class ClusterCalls {
         }
         caller.turn().leave();
         Work work = new Work(Work.Kind.ORDINARY, operations, 0, (long) operations * ResultJson.BYTES_PER_OPERATION);
-        return queues.bulk.run(
-                caller, work, timeoutMillis, turn -> caller.takeTurn(turn).compose(allowed -> rest.get()));
+        return inTurn(queues.bulk, caller, work, timeoutMillis, rest);
+    }
+
+    /** Runs the rest of a request that has given up its turn to wait for something else. */
+    public <T> Future<T> inNewTurn(Caller caller, long timeoutMillis, Supplier<Future<T>> rest) {
+        return inTurn(queues.requests, caller, new Work(Work.Kind.ORDINARY, 1, 0, 0), timeoutMillis, rest);
     }
 
     /** One change can wake all long polls, and each read holds its own copy of the value. */
     public <T> Future<T> readForLongPoll(Caller caller, long timeoutMillis, Supplier<Future<T>> read) {
-        return queues.bulk.run(
-                caller,
-                new Work(Work.Kind.LONG_POLL, 1, 0, 0),
-                timeoutMillis,
-                turn -> caller.takeTurn(turn).compose(allowed -> read.get()));
+        return inTurn(queues.bulk, caller, new Work(Work.Kind.LONG_POLL, 1, 0, 0), timeoutMillis, read);
+    }
+
+    private static <T> Future<T> inTurn(
+            RequestQueue queue, Caller caller, Work work, long timeoutMillis, Supplier<Future<T>> rest) {
+        return queue.run(
+                caller, work, timeoutMillis, turn -> caller.takeTurn(turn).compose(allowed -> rest.get()));
     }
 
     public Future<GatewayResult> submit(Caller caller, GatewayRequest operation) {

@@ -1,6 +1,5 @@
 package io.trivet.system.oracle;
 
-import io.vertx.core.json.JsonArray;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.fixture.Waits;
@@ -8,6 +7,7 @@ import io.trivet.local.TlsMode;
 import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.support.ProgressLog;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
