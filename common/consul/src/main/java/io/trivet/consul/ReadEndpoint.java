@@ -1,5 +1,6 @@
 package io.trivet.consul;
 
+import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.HttpApi;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -11,10 +12,9 @@ import java.util.Map;
 
 /** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
 record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watches) implements Route.Endpoint {
-    /** {@code IDLE_TIMEOUT} may close a connection that is silent for 30 s. Timers can be a little late (I7). */
-    private static final long MAX_WAIT_MILLIS = 29_000;
+    private static final long TIMER_SLACK_MILLIS = 1_000;
 
-    /** No response has a higher index, and raising it could overflow. */
+/** No response has a higher index, and raising it could overflow. */
     private static final long MAX_INDEX = 1L << 62;
 
     ReadEndpoint(HttpApi.Services services) {
@@ -36,13 +36,19 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
                     .map(result -> query.toResponse(result, 0));
         }
         request.caller().turn().leave();
-        long waitMillis = wait.isZero() ? MAX_WAIT_MILLIS : Math.min(MAX_WAIT_MILLIS, wait.toMillis());
+        long waitMillis = wait.isZero() ? maxWaitMillis() : Math.min(maxWaitMillis(), wait.toMillis());
         QueryWatch watch = watches.computeIfAbsent(
                 query, first -> new QueryWatch(services, query, request.caller(), () -> watches.remove(query)));
         return watch.await(request, index, waitMillis).map(result -> query.toResponse(result, index));
     }
 
-    private static String orZero(ApiRequest request, String name) {
+    /** Each wait ends with a read (I7), so long waits are cheaper. The answer must come before {@code IDLE_TIMEOUT}. */
+private long maxWaitMillis() {
+HttpApiSettings.Timeouts timeouts = services.keys().settings().timeouts();
+return Math.max(timeouts.idleMillis() / 2, timeouts.idleMillis() - timeouts.requestMillis() - TIMER_SLACK_MILLIS);
+}
+
+private static String orZero(ApiRequest request, String name) {
         return request.query().get(name).filter(text -> !text.isEmpty()).orElse("0");
     }
 }

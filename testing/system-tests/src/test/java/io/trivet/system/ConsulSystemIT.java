@@ -44,8 +44,8 @@ class ConsulSystemIT {
     private static final int MAX_FAULT_MILLIS = 8_000;
     private static final int HOLDERS_PER_FAULT = 5;
 
-    /** Covers two full waits of each query. */
-    private static final Duration IDLE_TIME = Duration.ofSeconds(65);
+    /** Covers one full wait of each query. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(55);
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;

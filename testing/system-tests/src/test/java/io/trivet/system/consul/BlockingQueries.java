@@ -25,7 +25,7 @@ public final class BlockingQueries {
     /** The end of a full wait would also reveal a change, so this limit is shorter. */
     private static final Duration WAKE_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final int FULL_WAIT_MILLIS = 30_000;
+    private static final int FULL_WAIT_MILLIS = 54_000;
 
     private final AtomicLongArray seenFlags = new AtomicLongArray(QUERIES);
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
