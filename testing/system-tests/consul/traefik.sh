@@ -8,17 +8,21 @@ status_of() {
   curl -s -m 5 -o /dev/null -w '%{http_code}' "http://127.0.0.1:$free_port$1"
 }
 
-# transactions FIRST LAST: prints one transaction for each number. It gives ten routers the path /NUMBER.
-transactions() {
-  seq "$1" "$2" | jq -c --arg routers "$routers" '. as $number | [
-    range(10) as $router | {rule: "Path(`/\($number)`)", service: "noop@internal"} | to_entries[] |
-    {KV: {Verb: "set", Key: "\($routers)/r\($router)/\(.key)", Value: (.value | @base64)}}]'
+# write GROUP FIRST LAST: sends one transaction for each number. It gives the group's five routers the path /GROUP/NUMBER.
+write() {
+  local transaction
+  seq "$2" "$3" | jq -c --arg routers "$routers" --arg group "$1" '. as $number | [
+    range(5) as $router | {rule: "Path(`/\($group)/\($number)`)", service: "noop@internal"} | to_entries[] |
+    {KV: {Verb: "set", Key: "\($routers)/r\($router)-\($group)/\(.key)", Value: (.value | @base64)}}]' |
+    while read -r transaction; do
+      await request $(($1 % 2 + 1)) PUT txn "$transaction"
+    done
 }
 
-# Prints the rules of these routers, with one line for each different configuration that Traefik has received.
+# Prints the rules of all groups, with one line for each different configuration that Traefik has received.
 loaded_rules() {
-  jq -cR 'fromjson? | select(.providerName == "consul") | .config.http.routers // {} | del(.shop) | map(.rule) |
-    select(length > 0)' traefik.out | sort -u
+  jq -cR 'fromjson? | select(.providerName == "consul") | .config.http.routers // {} | del(.shop) | map(.rule)' traefik.out |
+    sort -u
 }
 
 use_prefix traefik CONSUL_HTTP_TOKEN
@@ -41,13 +45,18 @@ delete 1 $routers/shop/service
 
 section 'no configuration has half a transaction'
 sent=0
-while [ "$(loaded_rules | wc -l)" -lt 20 ]; do
-  [ "$sent" -lt 1000 ] || fail "Traefik has loaded fewer than 20 of $sent transactions."
-  for transaction in $(transactions $((sent + 1)) $((sent + 10))); do
-    sent=$((sent + 1))
-    await request $((sent % 2 + 1)) PUT txn "$transaction"
+while [ "$(loaded_rules | wc -l)" -lt 12 ]; do
+  [ "$sent" -lt 500 ] || fail "Traefik has loaded fewer than 12 configurations during $sent transactions of each writer."
+  # With a single writer, Traefik would always read between two transactions.
+  writers=()
+  for group in 1 2 3 4; do
+    write "$group" $((sent + 1)) $((sent + 10)) &
+    writers+=($!)
   done
+  for writer in "${writers[@]}"; do
+    wait "$writer"
+  done
+  sent=$((sent + 10))
 done
-await prints $routed status_of "/$sent"
-loaded_rules | prints '' jq -c 'select(length != 10 or (unique | length) != 1)'
-echo "Traefik has loaded $(loaded_rules | wc -l) of $sent transactions, each as a whole."
+await prints $routed status_of "/1/$sent"
+loaded_rules | prints '' jq -c 'group_by(.) | map(select(length != 5)) | select(length > 0)'
