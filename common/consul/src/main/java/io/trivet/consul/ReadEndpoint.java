@@ -1,7 +1,7 @@
 package io.trivet.consul;
 
-import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.HttpApi;
+import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Route;
@@ -14,7 +14,7 @@ import java.util.Map;
 record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watches) implements Route.Endpoint {
     private static final long TIMER_SLACK_MILLIS = 1_000;
 
-/** No response has a higher index, and raising it could overflow. */
+    /** No response has a higher index, and raising it could overflow. */
     private static final long MAX_INDEX = 1L << 62;
 
     ReadEndpoint(HttpApi.Services services) {
@@ -43,12 +43,13 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
     }
 
     /** Each wait ends with a read (I7), so long waits are cheaper. The answer must come before {@code IDLE_TIMEOUT}. */
-private long maxWaitMillis() {
-HttpApiSettings.Timeouts timeouts = services.keys().settings().timeouts();
-return Math.max(timeouts.idleMillis() / 2, timeouts.idleMillis() - timeouts.requestMillis() - TIMER_SLACK_MILLIS);
-}
+    private long maxWaitMillis() {
+        HttpApiSettings.Timeouts timeouts = services.keys().settings().timeouts();
+        return Math.max(
+                timeouts.idleMillis() / 2, timeouts.idleMillis() - timeouts.requestMillis() - TIMER_SLACK_MILLIS);
+    }
 
-private static String orZero(ApiRequest request, String name) {
+    private static String orZero(ApiRequest request, String name) {
         return request.query().get(name).filter(text -> !text.isEmpty()).orElse("0");
     }
 }

@@ -32,7 +32,7 @@ public record HttpListenerSettings(
     private static final Setting<Optional<Integer>> CONSUL_PORT = Setting.optional(
             "CONSUL_PORT",
             SettingType.PORT,
-            "A second port, such as 8500, for [the keys and sessions of Consul's API](consul.md). It is off by default.");
+            "A second port, such as 8500, for [the keys and sessions of Consul's API](consul.md). Off by default.");
     private static final Setting<Optional<URI>> PUBLIC_URL = Setting.optional(
             "PUBLIC_URL",
             SettingType.URL,

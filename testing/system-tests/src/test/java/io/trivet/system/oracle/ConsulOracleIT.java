@@ -106,8 +106,8 @@ final class ConsulOracleIT {
         try {
             for (var result : prefixes.stream().map(threads::submit).toList()) {
                 assertEquals("", result.get().orElse(""));
-                progress.log("Answers by status: %s.", statuses);
             }
+            progress.log("Answers by status: %s.", statuses);
         } finally {
             threads.shutdownNow();
         }
