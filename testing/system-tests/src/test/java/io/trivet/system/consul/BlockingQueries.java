@@ -64,7 +64,7 @@ public final class BlockingQueries {
         });
     }
 
-    /** Changes this many prefixes at once. Returns the milliseconds from the write's answer to that of the last query. */
+    /** Changes this many prefixes at once. Returns the milliseconds from the write's answer to the last query's. */
     public long change(int prefixes) {
         write(prefixes);
         long start = System.nanoTime();

@@ -7,7 +7,8 @@ import java.util.LongSummaryStatistics;
 import java.util.stream.Stream;
 
 /**
- * The calls of one session, which tries once to acquire one lock. Times are nanoseconds of the test's clock. A call with
+ * The calls of one session, which tries once to acquire one lock. Times are nanoseconds of the test's clock.
+ * A call with
  * an unknown outcome may take effect at any time after its start.
  */
 record SessionHistory(String id, String lock, long ttl, List<Call> calls) {
