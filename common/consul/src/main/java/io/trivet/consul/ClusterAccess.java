@@ -184,7 +184,8 @@ final class ClusterAccess {
     static void requireOneTransaction(int keyCount) {
         if (keyCount > TransactionRequest.MAX_KEYS) {
             throw ConsulFields.tooLarge(
-                    "It has more than " + TransactionRequest.MAX_KEYS + " keys and sessions.", "Split it.");
+                    "It has more than " + TransactionRequest.MAX_KEYS + " keys and sessions.",
+                    "Split it, or use 'trivet delete --prefix'.");
         }
     }
 

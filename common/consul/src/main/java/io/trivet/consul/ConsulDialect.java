@@ -52,7 +52,11 @@ final class ConsulDialect {
             case OVERLOADED, UNAVAILABLE, UPGRADE_NOT_FINALIZED -> ApiResponse.text(500, detail);
             case OUTCOME_UNKNOWN -> ApiResponse.text(500, "Outcome unknown: the write may take effect. Read the data.");
             case INTERNAL_ERROR -> ApiResponse.text(500, "Outcome unknown after an internal error. See the log.");
-            case NO_SUCH_PATH -> ApiResponse.text(501, "Trivet has no such call. Turn off service discovery and ACLs.");
+            case NO_SUCH_PATH ->
+                ApiResponse.text(
+                        501,
+                        "This port serves only Consul's keys, sessions and transactions."
+                                + " Turn off service discovery. For Trivet's own API, use HTTP_PORT.");
             default -> ApiResponse.text(problem.toJson().getInteger("status"), detail);
         };
         problem.header(HttpHeaders.ALLOW).ifPresent(methods -> response.withHeader(HttpHeaders.ALLOW, methods));

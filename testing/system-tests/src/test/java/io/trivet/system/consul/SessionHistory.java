@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The calls of one session, which tries once to acquire one lock. Times are nanoseconds of the test's clock.
- * A call with
- * an unknown outcome may take effect at any time after its start.
+ * A call with an unknown outcome may take effect at any time after its start.
  */
 record SessionHistory(String id, String lock, long ttl, List<Call> calls) {
     /** A write is a transaction with {@code check-session}. The creation counts as the first renewal. */
