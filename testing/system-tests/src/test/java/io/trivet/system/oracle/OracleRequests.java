@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Generates random requests for one prefix. Each server has its own IDs and indexes, so a request has placeholders:
- * {@code <s1>} is a session, and {@code <KEY>} is the last index that the server has shown for that key.
+ * Generates random requests for one prefix. Each server has its own IDs and indexes, so a request has placeholders.
+ * The text {@code <s1>} is a session. The text {@code <KEY>} is the last index that the server has shown for it.
  */
 final class OracleRequests {
     private static final List<String> VERBS = List.of(
