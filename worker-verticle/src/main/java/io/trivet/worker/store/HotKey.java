@@ -1,7 +1,6 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
-import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowDigest;
@@ -67,10 +66,10 @@ final class HotKey {
         writesInFlight--;
     }
 
-    void onLogged(RowStamp stamp, ByteWriter packed, long record) {
+    void onLogged(RowStamp stamp, byte[] packed, long record) {
         committed.raise(stamp);
-        System.arraycopy(packed.backingArray(), 0, buffer, 0, packed.length());
-        length = packed.length();
+        System.arraycopy(packed, 0, buffer, 0, packed.length);
+        length = packed.length;
         lastRecord = record;
         needsMove = true;
         writesInFlight--;
@@ -105,7 +104,7 @@ final class HotKey {
     }
 
     /** Adds the newest write to a record. It may refer to the previous row, unless that is about to leave the log. */
-    void addTo(LogRecord record, ByteWriter packed, long checkpoint) {
+    void addTo(LogRecord record, byte[] packed, long checkpoint) {
         boolean hasPrevious = writesInFlight == 1 && lastRecord > checkpoint;
         record.add(key, packed, buffer, hasPrevious ? length : 0);
     }

@@ -28,8 +28,7 @@ final class LogRecord {
     private final ByteWriter out = new ByteWriter();
 
     /** @param previousLength 0 if the log has no previous row of this key */
-    void add(RowColumns.PrimaryKey key, ByteWriter packed, byte[] previous, int previousLength) {
-        byte[] row = packed.backingArray();
+    void add(RowColumns.PrimaryKey key, byte[] packed, byte[] previous, int previousLength) {
         if (isEmpty()) {
             out.writeByte(FORMAT);
         }
@@ -38,9 +37,9 @@ final class LogRecord {
         out.writeBytes(key.key());
         int lastStart = Math.min(SEARCH_START + MAX_SHIFT, previousLength - MIN_SHARED_BYTES);
         // The fixed fields can grow by a few bytes, and dropped operations shift the others to the front.
-        for (int from = SEARCH_START - 2; from <= lastStart && packed.length() > SEARCH_START; from++) {
-            int shared = row[SEARCH_START] == previous[from]
-                    ? Arrays.mismatch(row, SEARCH_START, packed.length(), previous, from, previousLength)
+        for (int from = SEARCH_START - 2; from <= lastStart && packed.length > SEARCH_START; from++) {
+            int shared = packed[SEARCH_START] == previous[from]
+                    ? Arrays.mismatch(packed, SEARCH_START, packed.length, previous, from, previousLength)
                     : 0;
             if (shared >= MIN_SHARED_BYTES) {
                 writeRow(packed, SEARCH_START, from, shared);
@@ -50,11 +49,11 @@ final class LogRecord {
         writeRow(packed, 0, 0, 0);
     }
 
-    private void writeRow(ByteWriter packed, int headLength, int sharedFrom, int sharedLength) {
-        out.writeBytes(packed.backingArray(), 0, headLength);
+    private void writeRow(byte[] packed, int headLength, int sharedFrom, int sharedLength) {
+        out.writeBytes(packed, 0, headLength);
         out.writeVarint(sharedFrom);
         out.writeVarint(sharedLength);
-        out.writeBytes(packed.backingArray(), headLength + sharedLength, packed.length());
+        out.writeBytes(packed, headLength + sharedLength, packed.length);
     }
 
     boolean isEmpty() {

@@ -1,6 +1,6 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
@@ -35,7 +35,7 @@ final class RowLog {
     private final StoreSettings.Log settings;
     private final Map<Integer, Map<Bytes, HotKey>> partitions = new HashMap<>();
     private final int[] recentKeyHashes = new int[RECENT_KEYS];
-    private final ByteWriter packedRow = new ByteWriter();
+    
     private Append lastAppend = new Append(0);
     private long heapBytes;
     private long loggedBytes;
@@ -78,13 +78,6 @@ final class RowLog {
         boolean repeated = recentKeyHashes[slot] == (int) hash;
         recentKeyHashes[slot] = (int) hash;
         return repeated;
-    }
-
-    /** The result is valid until the next call. Packing a row twice is cheaper than allocating an array for it. */
-    private ByteWriter pack(Row row) {
-        packedRow.truncate(0);
-        RowCodec.write(packedRow, row);
-        return packedRow;
     }
 
     /** A leader may send a tombstone just before its purge, which would then have to wait for a checkpoint. */
@@ -189,7 +182,8 @@ final class RowLog {
         private final List<LoggedRow> rows = new ArrayList<>();
         private final Promise<Void> committed = Promise.promise();
 
-        private record LoggedRow(HotKey key, Row row) {}
+        /** Later records refer to these very bytes. After a finalization, the row may be packed in another format. */
+private record LoggedRow(HotKey key, RowStamp stamp, byte[] packed) {}
 
         private Append(long number) {
             this.number = number;
@@ -200,8 +194,8 @@ final class RowLog {
             if (!busy || !hot.isKnown() || !mayBeLogged(row) || loggedBytes >= settings.maxLoggedBytes()) {
                 return false;
             }
-            ByteWriter packed = pack(row);
-            int missing = hot.missingBytes(packed.length());
+            byte[] packed = RowCodec.pack(row);
+            int missing = hot.missingBytes(packed.length);
             if (missing > 0) {
                 if (heapBytes + missing > settings.heapBytes()) {
                     return false;
@@ -212,7 +206,7 @@ final class RowLog {
             int lengthBefore = record.length();
             hot.addTo(record, packed, checkpoint);
             loggedBytes += record.length() - lengthBefore;
-            rows.add(new LoggedRow(hot, row));
+            rows.add(new LoggedRow(hot, row.stamp(), packed));
             lastAppend = this;
             return true;
         }
@@ -222,7 +216,7 @@ final class RowLog {
         }
 
         void onCommitted() {
-            rows.forEach(logged -> logged.key.onLogged(logged.row.stamp(), pack(logged.row), number));
+            rows.forEach(logged -> logged.key.onLogged(logged.stamp, logged.packed, number));
             rows.clear();
             committed.complete();
         }

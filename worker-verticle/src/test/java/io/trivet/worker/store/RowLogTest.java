@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
-import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
@@ -182,7 +181,7 @@ class RowLogTest {
     void aRowThatIsLoggedDuringAMoveIsNotTakenForMoved() {
         RowColumns.PrimaryKey key = new RowColumns.PrimaryKey(P, 0, KEY);
         HotKey hot = new HotKey(key);
-        hot.onLogged(stamp(1, 2), new ByteWriter(), 1);
+        hot.onLogged(stamp(1, 2), new byte[0], 1);
 
         hot.onMoved(stamp(1, 1));
         assertTrue(hot.needsMove());

@@ -6,7 +6,6 @@ import static io.trivet.fixture.FixedValues.ROW;
 import static io.trivet.fixture.FixedValues.TOMBSTONE;
 
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
@@ -66,10 +65,9 @@ final class StoredRowFormatTest {
     private static SampleFormat<Row> recordAfter(byte[] previous) {
         return SampleFormat.ofBuffers(
                 row -> {
-                    ByteWriter packed = new ByteWriter();
-                    RowCodec.write(packed, row);
+                    
                     LogRecord record = new LogRecord();
-                    record.add(PRIMARY_KEY, packed, previous, previous.length);
+                    record.add(PRIMARY_KEY, RowCodec.pack(row), previous, previous.length);
                     return record.toBuffer();
                 },
                 record -> {
