@@ -31,7 +31,7 @@ public final class ClusterKeyListing implements KeyListing {
     private static final long FIRST_REPEAT_MILLIS = 1_500;
 
     private static final long MARK_DELAY_MILLIS = 2;
-    private static final long MAX_MARK_DELAY_MILLIS = 50;
+    private static final long MAX_MARK_DELAY_MILLIS = 100;
 
     private final ListingTransport transport;
     private final Scheduler scheduler;
@@ -135,12 +135,15 @@ public final class ClusterKeyListing implements KeyListing {
             }
             long restMillis = answers.stream().mapToLong(Answer::restMillis).reduce(0, Math::max);
             long delayMillis = last == Step.HOLD ? MARK_DELAY_MILLIS : Math.min(restMillis, MAX_MARK_DELAY_MILLIS);
-            return scheduler.nowMillis() + delayMillis >= deadline
-                    ? Future.failedFuture("the keys keep changing")
-                    : scheduler.delay(delayMillis).map(Optional.of(restMillis == 0 ? Step.HOLD : Step.MARK));
-        }
+            if (scheduler.nowMillis() + delayMillis >= deadline) {
+return Future.failedFuture("the keys keep changing");
+}
+// While a lane rests, two rounds in quick succession may still fit between two writes.
+Future<Void> delayed = scheduler.delay(delayMillis);
+return restMillis == 0 ? delayed.map(Optional.of(Step.HOLD)) : delayed.compose(elapsed -> markAll(Step.MARK)).map(Optional.of(Step.MARK));
+}
 
-        /** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
+/** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
         private Future<Void> requireFit() {
             return FutureSequence.repeat(query.span(), rest -> addPage(rest, measured, false))
                     .expecting(listed -> !measured.page().more())

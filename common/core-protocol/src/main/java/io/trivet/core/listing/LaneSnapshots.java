@@ -34,12 +34,16 @@ final class LaneSnapshots {
     private static final long MAX_RENEWAL_HOLD_MILLIS = 200;
     private static final int REST_PER_HOLD = 3;
 
+/** The pages of each snapshot take CPU time from the writers. So a shared hold counts up to this many times. */
+private static final int MAX_HOLD_WEIGHT = 3;
+
     private final Scheduler scheduler;
     private final Map<Long, Mark> marks = new LinkedHashMap<>();
     private final Map<Long, Promise<Void>> holds = new LinkedHashMap<>();
     private Scheduler.Cancellable holdTimer = () -> {};
     private long holdStart;
-    private long restEnd;
+    private int holdWeight;
+private long restEnd;
     private long totalBytes;
 
     LaneSnapshots(Scheduler scheduler) {
@@ -79,8 +83,13 @@ final class LaneSnapshots {
 
     /** Holds that overlap share one limit. They also end soon after their gateways have fallen silent. */
     private void hold(long id, ReplicaEnvironment env) {
-        holdStart = holds.isEmpty() ? scheduler.nowMillis() : holdStart;
-        holds.putIfAbsent(id, Promise.promise());
+        if (holds.isEmpty()) {
+holdStart = scheduler.nowMillis();
+holdWeight = 0;
+}
+if (holds.putIfAbsent(id, Promise.promise()) == null && holdWeight < MAX_HOLD_WEIGHT) {
+holdWeight++;
+}
         long millisLeft = holdStart + env.withDistance(MAX_HOLD_MILLIS) - scheduler.nowMillis();
         if (millisLeft > 0) {
             holdTimer.cancel();
@@ -94,7 +103,7 @@ final class LaneSnapshots {
         Promise<Void> hold = holds.remove(id);
         if (hold != null) {
             // A paused process must not rest for a multiple of its pause.
-            long heldMillis = Math.min(1 + scheduler.nowMillis() - holdStart, MAX_HOLD_MILLIS);
+            long heldMillis = Math.min(holdWeight * (1 + scheduler.nowMillis() - holdStart), MAX_HOLD_MILLIS);
             restEnd = holds.isEmpty() ? scheduler.nowMillis() + REST_PER_HOLD * heldMillis : restEnd;
             hold.complete();
         }
