@@ -87,7 +87,7 @@ class KeyUpdateIT {
     @Test
     void anUpdateCutsOffNoFraction(TrivetClient client) {
         trivet.put("n", "1.9");
-        trivet.put("nested", "{\"a\": [1, 2.5]}");
+        trivet.put("nested", "{\"a\": [1, null, 2.5]}");
 
         assertThrows(IllegalArgumentException.class, () -> trivet.update("n", Long.class, old -> 2L));
         assertThrows(IllegalArgumentException.class, client.update("n", Long.class, old -> 2L)::await);

@@ -13,7 +13,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -96,9 +98,11 @@ public record KeyUpdate<T>(
         if (stored instanceof JsonObject from && converted instanceof JsonObject to) {
             return from.fieldNames().stream().anyMatch(name -> losesFraction(from.getValue(name), to.getValue(name)));
         }
-        if (stored instanceof JsonArray from && converted instanceof JsonArray to && !to.isEmpty()) {
+        if (stored instanceof JsonArray from && converted instanceof JsonArray to) {
+            List<Object> others = to.stream().filter(Objects::nonNull).toList();
             // A set may have changed the order.
-            return from.stream().anyMatch(item -> to.stream().allMatch(other -> losesFraction(item, other)));
+            return !others.isEmpty()
+                    && from.stream().anyMatch(item -> others.stream().allMatch(other -> losesFraction(item, other)));
         }
         boolean hasFraction = stored instanceof Number number && number.doubleValue() % 1 != 0;
         return hasFraction && (converted instanceof Integer || converted instanceof Long);
