@@ -53,7 +53,7 @@ public final class ConsulApi {
 
         SessionEndpoints sessions = new SessionEndpoints(services);
         data(HttpMethod.PUT, "/v1/session/create", SMALL_BODY_BYTES, sessions::create);
-        data(HttpMethod.PUT, "/v1/session/renew/{name}", SMALL_BODY_BYTES, sessions::renew);
+        add(Route.Kind.RENEWAL, HttpMethod.PUT, "/v1/session/renew/{name}", SMALL_BODY_BYTES, sessions::renew);
         data(HttpMethod.PUT, "/v1/session/destroy/{name}", SMALL_BODY_BYTES, sessions::destroy);
         data(HttpMethod.GET, "/v1/session/info/{name}", 0, sessions::info);
         data(HttpMethod.GET, "/v1/session/list", 0, sessions::list);
@@ -64,7 +64,12 @@ public final class ConsulApi {
     }
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Route.Endpoint endpoint, String... own) {
-        routes.add(Route.of(method, path, Route.Kind.DATA, Privilege.KEYS, checked(endpoint))
+        add(Route.Kind.DATA, method, path, maxBodyBytes, endpoint, own);
+    }
+
+    private void add(
+            Route.Kind kind, HttpMethod method, String path, int maxBodyBytes, Route.Endpoint endpoint, String... own) {
+        routes.add(Route.of(method, path, kind, Privilege.KEYS, checked(endpoint))
                 .withParameters(Stream.concat(Stream.of(COMMON_PARAMETERS), Stream.of(own))
                         .toArray(String[]::new))
                 .withDisconnects(Route.Disconnects.NOTICED)

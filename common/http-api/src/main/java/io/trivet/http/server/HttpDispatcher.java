@@ -56,7 +56,7 @@ public final class HttpDispatcher {
 
     /** Calls the endpoint for a request that has passed all checks. A request for keys waits for its turn first. */
     Future<ApiResponse> serve(Route route, ApiRequest request) {
-        Future<ApiResponse> response = route.kind() == Route.Kind.DATA
+        Future<ApiResponse> response = route.accessesKeys()
                 ? serveInTurn(route, request)
                 : route.endpoint().serve(request);
         return response.map(served -> requireKeyCheck(route, request, served));
@@ -67,7 +67,7 @@ public final class HttpDispatcher {
         boolean renewsKeys = request.headers().contains(RENEWAL_HEADER)
                 && route.path().toString().equals("/v1/batch")
                 && request.body().length <= MAX_RENEWAL_BYTES;
-        boolean renews = request.isAboutLease() || route.path().toString().endsWith("/renew/{name}");
+        boolean renews = request.isAboutLease() || route.kind() == Route.Kind.RENEWAL;
         Work.Kind kind = renews ? Work.Kind.RENEWAL : Work.Kind.ORDINARY;
         return queue.run(
                 request.caller(),

@@ -192,7 +192,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
      * taken effect. Operators need the status of the cluster most during overload.
      */
     private ApiResponse reserveMemory(Route route, ApiResponse response) {
-        if (method.equals(HttpMethod.GET) && route.kind() == Route.Kind.DATA) {
+        if (method.equals(HttpMethod.GET) && route.accessesKeys()) {
             ticket.reserveResponse(response.body().length);
         }
         return response;

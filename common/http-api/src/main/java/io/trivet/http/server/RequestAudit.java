@@ -89,7 +89,8 @@ public final class RequestAudit {
 
     /** A batch or a transaction has no key and gets no line, because each of its writes has one. */
     public void succeed(int status) {
-        if (key.isPresent() || hasKind(Route.Kind.ADMIN)) {
+        if (key.isPresent()
+                || route.filter(found -> found.kind() == Route.Kind.ADMIN).isPresent()) {
             record(changeEvent(), status, Optional.empty());
         }
     }
@@ -109,11 +110,7 @@ public final class RequestAudit {
     }
 
     private String changeEvent() {
-        return hasKind(Route.Kind.DATA) ? "write" : "admin";
-    }
-
-    private boolean hasKind(Route.Kind kind) {
-        return route.isPresent() && route.get().kind() == kind;
+        return route.filter(Route::accessesKeys).isPresent() ? "write" : "admin";
     }
 
     /** Synchronized, because {@link HttpAuditor#stop} may run on another event loop. */

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
  * Connects a method and a path to an endpoint.
  *
  * @param parameters the allowed query parameters
- *
  */
 public record Route(
         HttpMethod method,
@@ -37,6 +36,8 @@ public record Route(
     public enum Kind {
         /** Reads or writes keys. Waits in the {@link RequestQueue} during overload. */
         DATA,
+        /** Like {@link #DATA}, but may take the places that the queue reserves for renewals. */
+        RENEWAL,
         /** An admin command. Exempt from the request limit, because it may be the cure for the overload. */
         ADMIN,
         /** Shows the state of the cluster. Exempt from the request limit. */
@@ -63,9 +64,13 @@ public record Route(
         return method.equals(HttpMethod.GET) ? List.of(method, HttpMethod.HEAD) : List.of(method);
     }
 
+    boolean accessesKeys() {
+        return kind == Kind.DATA || kind == Kind.RENEWAL;
+    }
+
     /** The endpoint of such a route must check the keys with the {@link Caller}. */
     boolean needsKeyCheck() {
-        return kind == Kind.DATA || privilege == Privilege.KEYS;
+        return accessesKeys() || privilege == Privilege.KEYS;
     }
 
     /** Decides without decoding the query, in which an escape may hide the parameter. */

@@ -163,7 +163,7 @@ public final class KeyValueService {
         Consistency consistency =
                 request.query().get("consistency").map(Consistency::of).orElse(Consistency.LINEARIZABLE);
         if (request.query().has("worker") && consistency != Consistency.LOCAL) {
-            throw new ProblemException(ProblemType.MALFORMED_PARAMETER, "'worker' requires consistency=local.");
+            throw ProblemException.malformedParameter("'worker' requires consistency=local.");
         }
         // Session reads go to the leader, which is never behind a client. So the header is only validated.
         request.header(ApiHeaders.SEEN).ifPresent(etag -> PreconditionParser.parseSingleTag("Trivet-Seen", etag));
