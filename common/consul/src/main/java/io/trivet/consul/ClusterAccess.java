@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Reads and writes keys within the deadline, queues and memory of one request. It checks no permissions. */
@@ -119,20 +120,26 @@ final class ClusterAccess {
     /** Joins all pages. They do not show one moment. */
     Future<List<ListedKey>> list(KeySpan span, boolean values, Predicate<ListedKey> wanted) {
         List<ListedKey> all = new ArrayList<>();
+        AtomicLong bytes = new AtomicLong();
         Future<Void> listed = FutureSequence.repeat(
                 Bytes.EMPTY,
                 after -> page(span, after, values).map(page -> {
                     List<ListedKey> items = page.items();
-                    items.stream().filter(wanted).forEach(all::add);
-                    hold(all);
+                    List<ListedKey> kept = items.stream().filter(wanted).toList();
+                    reserve(bytes.addAndGet(bytesOf(kept)));
+                    all.addAll(kept);
                     return page.next().map(more -> items.get(items.size() - 1).key());
                 }));
         return listed.map(all);
     }
 
     private List<ListedKey> hold(List<ListedKey> items) {
-        reserve(items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum());
+        reserve(bytesOf(items));
         return items;
+    }
+
+    private static long bytesOf(List<ListedKey> items) {
+        return items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum();
     }
 
     /** Reserves the memory of a result. A repeated read reuses the memory of the earlier result. */

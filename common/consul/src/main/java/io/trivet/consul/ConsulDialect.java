@@ -35,7 +35,9 @@ final class ConsulDialect {
     }
 
     private static Optional<String> token(MultiMap headers, RequestTarget target) {
-        Optional<String> inQuery = QueryParameters.parse(target.query()).get("token");
+        String query = target.query();
+        boolean mayHaveToken = query.contains("token") || query.contains("%");
+        Optional<String> inQuery = mayHaveToken ? QueryParameters.parse(query).get("token") : Optional.empty();
         return Stream.concat(inQuery.stream(), headers.getAll("X-Consul-Token").stream())
                 .filter(token -> !token.isEmpty())
                 .map(token -> token.replaceAll("[\\p{Cntrl}[^\\x00-\\xFF]]", "?")) // A header cannot hold these.

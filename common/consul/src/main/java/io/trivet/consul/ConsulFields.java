@@ -62,7 +62,7 @@ final class ConsulFields {
     }
 
     static ProblemException invalid(String detail) {
-        return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail + " Nothing was changed.");
+        return ProblemException.malformedParameter(detail + " Nothing was changed.");
     }
 
     static ProblemException tooLarge(String detail, String advice) {

@@ -62,19 +62,24 @@ final class WriteDraft {
         }
     }
 
-    /** Starts again only if a key or a session has changed since the read. Nothing was written then. */
     static Future<Result> run(List<ConsulOperation> operations, ClusterAccess cluster, User user) {
         List<ConsulOperation> locks =
                 operations.stream().filter(each -> each.verb() == Verb.LOCK).toList();
+        return requireUnshared(locks, cluster).compose(allowed -> attempt(operations, locks, cluster, user));
+    }
+
+    /** Starts again only if a key or a session has changed since the read. Nothing was written then. */
+    private static Future<Result> attempt(
+            List<ConsulOperation> operations, List<ConsulOperation> locks, ClusterAccess cluster, User user) {
         List<String> lockers = locks.stream().map(ConsulOperation::session).toList();
         Set<Bytes> keys = new HashSet<>();
         operations.forEach(operation -> keys.add(operation.key()));
         locks.forEach(lock -> keys.add(delayKey(lock.key())));
         SessionLookup sessions = new SessionLookup(cluster);
-        return requireUnshared(locks, cluster)
-                .compose(allowed -> sessions.readWithHolders(() -> cluster.readAll(keys), lockers))
+        return sessions.readWithHolders(() -> cluster.readAll(keys), lockers)
                 .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
-                .compose(result -> result.map(Future::succeededFuture).orElseGet(() -> run(operations, cluster, user)));
+                .compose(result ->
+                        result.map(Future::succeededFuture).orElseGet(() -> attempt(operations, locks, cluster, user)));
     }
 
     private static Future<Void> requireUnshared(List<ConsulOperation> locks, ClusterAccess cluster) {
