@@ -10,6 +10,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.fixture.Waits;
+import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.settings.HostPort;
@@ -45,10 +46,25 @@ abstract class ConsulFixture {
         auditor =
                 new HttpAuditor(new AuditLog(new AuditSettings(directory.resolve("audit"), 1 << 20, 2), "w1", () -> 0));
         auditor.log().start();
+        startServer(TestSettings.API);
+    }
+
+    void restartWith(HttpApiSettings settings) {
+        server.close();
+        startServer(settings);
+    }
+
+    void restartWithBatchSize(int bytes) {
+        HttpApiSettings.Sizes usual = TestSettings.API.sizes();
+        restartWith(TestSettings.with(
+                new HttpApiSettings.Sizes(bytes, bytes, usual.page(), usual.line(), usual.headers())));
+    }
+
+    private void startServer(HttpApiSettings settings) {
         Authenticator authenticator =
                 new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.empty(), () -> 0);
-        server = new HttpTestServer(
-                TestSettings.API, TestSettings.WATCH, authenticator, Optional.empty(), Optional.of(auditor));
+        server =
+                new HttpTestServer(settings, TestSettings.WATCH, authenticator, Optional.empty(), Optional.of(auditor));
 
         port = listen(Optional.empty());
     }

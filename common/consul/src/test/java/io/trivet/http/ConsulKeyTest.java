@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.fixture.FixedValues;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -60,13 +63,28 @@ final class ConsulKeyTest extends ConsulFixture {
     }
 
     @Test
-    void writersOfOneKeyDoNotRepeatTheirAttempts() {
-        server.workers.gate = operation -> server.vertx.timer(1);
+    void writersOfOneKeyNeitherRepeatTheirAttemptsNorBypassTheQueue() {
+        AtomicLong fewestActive = new AtomicLong(Long.MAX_VALUE);
+        server.workers.gate = operation -> {
+            fewestActive.accumulateAndGet(server.metric("http.requests.active"), Math::min);
+            return server.vertx.timer(1);
+        };
         List<RawHttpClient> writers = IntStream.range(0, 100)
                 .mapToObj(i -> send("PUT", "kv/k", "v" + i))
                 .toList();
         writers.forEach(writer -> answer(writer).hasBody("true"));
         assertTrue(server.workers.sends.get() < 400, server.workers.sends::toString);
+        assertTrue(fewestActive.get() > 0);
+    }
+
+    @Test
+    void allPagesOfAListShareOneLimit() {
+        restartWithBatchSize(500_000);
+        put("kv/k", "");
+        KeyState state = server.workers.states.get(Bytes.utf8("k"));
+        IntStream.range(0, 3_000).forEach(i -> server.workers.states.put(Bytes.utf8("k" + i), state));
+        assertEquals(1_111, new JsonArray(get("kv/k1?keys").is(200).text()).size());
+        get("kv/k?keys").is(413);
     }
 
     @Test

@@ -43,6 +43,7 @@ final class ConsulSecurityTest extends ConsulFixture {
         put("kv/own-k", "v", CLIENT).hasBody("true");
         get("kv/own-?recurse&token=reader").is(200);
         get("kv/own-k?token=%0D%0A%C4%8A").is(403);
+        get("kv/own-k?%74oken=reader", "Accept: */*").is(200);
         get("kv/own?keys", CLIENT).is(403);
         get("kv/own-k?index=2", WRITER).is(403);
         put("kv/x", "v", CLIENT).is(403);
@@ -67,6 +68,15 @@ final class ConsulSecurityTest extends ConsulFixture {
         get("session/list", WRITER).hasBody("[]");
         destroy(id);
         get("session/info/" + id, CLIENT).hasBody("[]");
+    }
+
+    @Test
+    void theSessionsOfOthersDoNotMakeAListTooLarge() {
+        restartWithBatchSize(2_000);
+        IntStream.range(0, 10).forEach(i -> session("release", 0, WRITER));
+        String own = session("release", 0, CLIENT);
+        get("session/list", WRITER).is(413);
+        assertTrue(get("session/list", CLIENT).is(200).text().contains(own));
     }
 
     @Test

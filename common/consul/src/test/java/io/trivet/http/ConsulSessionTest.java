@@ -11,6 +11,7 @@ import io.trivet.core.sharing.ProposedPlan;
 import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.Waits;
+import io.trivet.http.backend.HttpApiSettings;
 import io.vertx.core.Promise;
 import java.util.Map;
 import java.util.Optional;
@@ -130,13 +131,50 @@ final class ConsulSessionTest extends ConsulFixture {
     }
 
     @Test
+    void aRenewalPassesAFullQueue() {
+        restartWith(TestSettings.with(new HttpApiSettings.Capacity(1, 16 << 20, 100)));
+        String renew = "session/renew/" + session("release", 0);
+        interrupt(
+                        () -> send("GET", "kv/k", ""),
+                        Operation::isRead,
+                        () -> put(renew, "").is(200))
+                .is(404);
+    }
+
+    @Test
+    void aFailedEndOfTheHolderIsNotAnUnknownOutcomeOfTheWrite() {
+        hold("k", "release", 0);
+        server.workers.clockAhead.set(201_000);
+        RawHttpResponse refusal = interrupt(
+                () -> send("PUT", "kv/k", "v"),
+                operation -> !operation.isRead(),
+                () -> server.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY);
+        assertTrue(refusal.is(500).text().contains("Nothing was changed"), refusal::text);
+    }
+
+    @Test
     void aSharedKeyCannotBeAcquired() {
-        SitePlan plan = SitePlan.NONE.next(Map.of("eu", "cluster"), Map.of("shared/", Optional.of("eu")));
+        share("shared/");
+        put("kv/shared/k?acquire=" + hold("local", "release", 0), "").is(400);
+    }
+
+    /** S7 */
+    @Test
+    void aReaderRemovesNoSharedKey() {
+        destroy(hold("shared/k", "delete", 0));
+        destroy(hold("local", "delete", 0));
+        share("shared/");
+        get("kv/?recurse").is(404);
+        server.get("/v1/kv/local", OPERATOR).is(404);
+        server.get("/v1/kv/shared/k", OPERATOR).hasBody("held");
+    }
+
+    private void share(String prefix) {
+        SitePlan plan = SitePlan.NONE.next(Map.of("eu", "cluster"), Map.of(prefix, Optional.of("eu")));
         SiteRecords records = new SiteRecords(server.api().services().backend().operations()::submit);
         Promise<Void> stored = Promise.promise();
         server.run(() -> records.storeOffer(new SiteOffer(plan, ProposedPlan.NONE), Precondition.NONE)
                 .onComplete(stored));
         Waits.await(stored.future());
-        put("kv/shared/k?acquire=" + hold("local", "release", 0), "").is(400);
     }
 }
