@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 final class HostSettings {
     static final int MAP_VOTERS = 3;
     static final String DIRECTORY = "/etc/trivet";
-    static final int CONSUL_PORT = 8500;
 
     private static final int HTTP_PORT = 8000;
     private static final int CLUSTER_PORT = 5701;

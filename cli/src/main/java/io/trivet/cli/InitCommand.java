@@ -1,6 +1,7 @@
 package io.trivet.cli;
 
 import io.trivet.certs.CertsCommand;
+import io.trivet.settings.HttpListenerSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -137,7 +138,7 @@ final class InitCommand implements Callable<Integer> {
             int number = existing.highestWorker() + 1 + hosts.indexOf(host);
             JsonObject settings = HostSettings.node(number, host, existing.settings());
             if (consul) {
-                settings.put("CONSUL_PORT", HostSettings.CONSUL_PORT);
+                settings.put("CONSUL_PORT", HttpListenerSettings.USUAL_CONSUL_PORT);
             }
             files.writeHost(host, settings, urls);
             print("Created %s for the node w%d.", out.resolve(host), number);

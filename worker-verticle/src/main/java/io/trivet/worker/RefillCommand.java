@@ -6,6 +6,7 @@ import io.trivet.membership.ProcessExit;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.ControllerRole;
+import io.trivet.server.NodeMain;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.transport.rpc.MessageBatch;
@@ -18,7 +19,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
 import java.io.IOException;
@@ -272,22 +272,14 @@ public final class RefillCommand implements Callable<Integer> {
 
     private WorkerSettings readSettings() {
         try {
-            JsonObject json = settingsFile == null ? new JsonObject() : new JsonObject(Files.readString(settingsFile));
+            JsonObject json = NodeMain.readSettingsFile(spec.commandLine(), settingsFile);
             boolean bothRoles = json.containsKey("MAP_VOTERS") || System.getenv("TRIVET_MAP_VOTERS") != null;
             WorkerVerticle node = bothRoles ? new WorkerVerticle(ControllerRole.Provider.load()) : new WorkerVerticle();
             return WorkerSettings.read(Configuration.read(json, System.getenv(), node.settingGroups()));
-        } catch (IOException e) {
-            throw wrongUsage("Cannot read " + settingsFile + " (" + e + ").");
-        } catch (DecodeException e) {
-            // The parser's message can quote a password.
-            throw wrongUsage(settingsFile + " is not a valid JSON object.");
         } catch (InvalidSettingsException invalid) {
-            throw wrongUsage("The worker's settings are missing or invalid. Check --config.\n" + invalid.getMessage());
+            String advice = "The worker's settings are missing or invalid. Check --config.\n";
+            throw new ParameterException(spec.commandLine(), advice + invalid.getMessage());
         }
-    }
-
-    private ParameterException wrongUsage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     private void print(String line) {

@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import io.trivet.settings.HttpListenerSettings;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -50,7 +51,6 @@ public final class NodeMain implements Callable<Integer> {
     private static final Map<String, String> VERTICLES =
             Map.of("worker", "io.trivet.worker.WorkerVerticle", "controller", ControllerRole.Provider.VERTICLE);
     private static final long STOP_TIMEOUT_MINUTES = 2;
-    private static final int CONSUL_PORT = 8500;
 
     /** A restarted container may get a new address. */
     private static final int DNS_CACHE_SECONDS = 2;
@@ -190,14 +190,20 @@ public final class NodeMain implements Callable<Integer> {
     }
 
     private JsonObject readSettings() {
-        JsonObject defaults = consul ? JsonObject.of("CONSUL_PORT", CONSUL_PORT) : new JsonObject();
+        JsonObject defaults =
+                consul ? JsonObject.of("CONSUL_PORT", HttpListenerSettings.USUAL_CONSUL_PORT) : new JsonObject();
+        return defaults.mergeIn(readSettingsFile(spec.commandLine(), settingsFile));
+    }
+
+    /** @param file null if the command has no {@code --config} */
+    public static JsonObject readSettingsFile(CommandLine command, Path file) {
         try {
-            return settingsFile == null ? defaults : defaults.mergeIn(new JsonObject(Files.readString(settingsFile)));
+            return file == null ? new JsonObject() : new JsonObject(Files.readString(file));
         } catch (IOException e) {
-            throw wrongUsage("Cannot read " + settingsFile + " (" + e + ").");
+            throw new ParameterException(command, "Cannot read " + file + " (" + e + ").");
         } catch (DecodeException e) {
             // The parser's message can quote a password.
-            throw wrongUsage(settingsFile + " is not a valid JSON object.");
+            throw new ParameterException(command, file + " is not a valid JSON object.");
         }
     }
 

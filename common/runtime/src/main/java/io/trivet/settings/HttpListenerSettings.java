@@ -20,6 +20,8 @@ public record HttpListenerSettings(
         List<String> allowedHosts,
         Optional<HttpsSettings> https) {
 
+    public static final int USUAL_CONSUL_PORT = 8500;
+
     private static final List<String> WILDCARD_ADDRESSES = List.of("0.0.0.0", "::", "[::]");
 
     private static final Setting<String> HTTP_HOST = Setting.of(

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.trivet.memory.PostgresSizes;
+import io.trivet.settings.HttpListenerSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,6 @@ public final class ClusterManifests {
     /** The annotation that tells a worker the zone of its machine. */
     public static final String ZONE = "trivet.io/zone";
 
-    private static final int CONSUL_PORT = 8500;
     private static final long MEMORY_FOR_POSTGRES_DEFAULTS = 512 << 20;
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
     private static final JsonMapper JSON =
@@ -91,7 +91,7 @@ public final class ClusterManifests {
             // With a named target, the Service skips the pods that have not yet restarted with this port.
             values.putObject("consulPort")
                     .put("name", "consul")
-                    .put("port", CONSUL_PORT)
+                    .put("port", HttpListenerSettings.USUAL_CONSUL_PORT)
                     .put("targetPort", "consul");
         }
         return objects("client-service", values);
@@ -104,7 +104,7 @@ public final class ClusterManifests {
                     .put("port", spec.at("/postgres/external/port").asInt(5432));
         }
         if (cluster.servesConsul()) {
-            values.putObject("consulPort").put("port", CONSUL_PORT);
+            values.putObject("consulPort").put("port", HttpListenerSettings.USUAL_CONSUL_PORT);
         }
         ArrayNode sitePorts = values.putArray("sitePorts");
         cluster.sites()
