@@ -66,10 +66,11 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
 
     /** Returns the node's URL, followed by that of its Consul port, if it has one. */
     String describeUrls() {
-        return url()
-                + consulPort()
-                        .map(port -> "  Consul API: " + LocalPorts.url(https, port))
-                        .orElse("");
+        return url() + consulUrl().map(url -> "  Consul API: " + url).orElse("");
+    }
+
+    Optional<String> consulUrl() {
+        return consulPort().map(port -> LocalPorts.url(https, port));
     }
 
     String url() {

@@ -66,6 +66,9 @@ final class StatusReport {
         for (int i = 0; i < processes.size(); i++) {
             terminal.println(statusLine(processes.get(i), statuses.get(i)));
         }
+        for (NodeSpec node : spec.withoutRemoved().nodes()) {
+            node.consulUrl().ifPresent(url -> terminal.println("Consul API of " + node.name() + ": " + url));
+        }
         printRemovedWorkers(spec);
         cluster.nodes().stream()
                 .flatMap(node -> node.probeOverview(Optional.empty()).stream())

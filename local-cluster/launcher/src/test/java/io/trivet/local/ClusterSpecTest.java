@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the spec of a local cluster is changed and saved. */
 class ClusterSpecTest {
@@ -51,6 +53,17 @@ class ClusterSpecTest {
                 .withRaisedReplicas();
         assertEquals(List.of(9500, 9501, 9502), consulPorts(moved));
         assertEquals(List.of(), consulPorts(moved.with(LocalCommandLineTest.overrides("--no-consul"))));
+    }
+
+    @Test
+    void theStatusNamesTheConsulPorts(@TempDir Path data) {
+        ClusterDirectory directory = new ClusterDirectory(data);
+        directory.createOrVerify();
+        directory.writeSpec(
+                LocalCommandLineTest.overrides("--consul", "--workers=1").applyTo(SPEC));
+        String status = LocalCli.runCaptured("local", List.of("status", "--data=" + data))
+                .output();
+        assertTrue(status.contains("Consul API of w1: http://127.0.0.1:8501"), status);
     }
 
     @Test
