@@ -20,10 +20,10 @@ import io.trivet.benchmark.system.WorkDirectory;
 import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.benchmark.tools.RaftProcess;
 import io.trivet.benchmark.tools.RaftProduct;
-import io.trivet.benchmark.tools.ResultFile;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class Benchmark {
         machine.put("wrk", ExternalTool.version("wrk", "wrk"));
         if (!options.trivetOnly()) {
             findOrSkip("etcd", RaftProduct.ETCD, Subject.OF_ETCD);
-            findOrSkip("consul", RaftProduct.CONSUL, List.of(Subject.CONSUL, Subject.TRIVET_CONSUL));
+            findOrSkip("consul", RaftProduct.CONSUL, List.of(Subject.CONSUL));
         }
         try {
             if (options.plan(missing).count() > 0) {
@@ -126,11 +126,18 @@ final class Benchmark {
     private void report(BenchmarkResults results) {
         if (!results.all().isEmpty()) {
             terminal.println("\n" + new TextResults(results).text());
-            ResultFile.write(options.json(), new JsonResults(results).json());
-            terminal.println("Wrote " + options.json());
+            write(options.json(), new JsonResults(results).json().encodePrettily() + "\n");
             Path chart = Path.of(options.json().toString().replaceFirst("\\.json$", "") + ".svg");
-            ResultFile.write(chart, new ComparisonChart(results).svg());
-            terminal.println("Wrote " + chart);
+            write(chart, new ComparisonChart(results).svg());
+        }
+    }
+
+    private void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+            terminal.println("Wrote " + file);
+        } catch (IOException e) {
+            throw new UserError("Cannot write " + file + " (" + e + ").");
         }
     }
 }

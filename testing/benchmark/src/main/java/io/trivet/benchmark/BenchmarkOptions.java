@@ -11,6 +11,7 @@ import io.trivet.benchmark.tools.ClusterLocation;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +130,10 @@ final class BenchmarkOptions {
     BenchmarkPlan plan(List<Subject> missing) {
         List<Integer> defaultKeys = quick ? List.of(10_000) : List.of(10_000, 1_000_000);
         List<Integer> keys = keyCounts.isEmpty() ? defaultKeys : List.copyOf(keyCounts);
-        List<Subject> skipped = trivetOnly ? Subject.OF_OTHERS : missing;
+        List<Subject> skipped = new ArrayList<>(trivetOnly ? Subject.OF_OTHERS : missing);
+        if (skipped.contains(Subject.CONSUL)) {
+            skipped.add(Subject.TRIVET_CONSUL); // It is measured only for the comparison.
+        }
         return BenchmarkPlan.of(new BenchmarkPlan.Selection(workloads(), List.copyOf(connections), keys, skipped));
     }
 

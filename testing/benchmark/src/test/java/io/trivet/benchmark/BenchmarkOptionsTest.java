@@ -56,13 +56,14 @@ class BenchmarkOptionsTest {
         BenchmarkOptions options = parse("--only put,get --connections=64,256 --seconds 3 --json=~/a.json");
         assertEquals(20, options.plan(List.of()).groups().get(0).measurements().size());
         assertEquals(Duration.ofSeconds(3), options.duration());
-        assertEquals(Path.of(System.getProperty("user.home"), "a.json"), options.json());
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        assertEquals(Path.of(home, "a.json"), options.json());
     }
 
     @Test
     void trivetOnlySkipsOtherSystems() {
         assertEquals(
-                Set.of(Subject.TRIVET, Subject.TRIVET_CLIENT, Subject.TRIVET_CONSUL),
+                Set.of(Subject.TRIVET, Subject.TRIVET_CLIENT),
                 parse("--trivet-only").plan(List.of()).subjects());
     }
 

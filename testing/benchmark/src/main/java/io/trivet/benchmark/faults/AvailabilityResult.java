@@ -3,6 +3,7 @@ package io.trivet.benchmark.faults;
 import io.trivet.benchmark.faults.ClientTimeline.Stats;
 import io.trivet.benchmark.faults.CounterChecker.Violation;
 import io.trivet.benchmark.faults.FaultRound.Window;
+import io.trivet.benchmark.report.BenchmarkResults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,8 +98,7 @@ record AvailabilityResult(
                     .filter(window -> !window.isVoid())
                     .map(Window::stats)
                     .toList();
-            long[] gaps =
-                    counted.stream().mapToLong(Stats::longestGapNanos).sorted().toArray();
+            double[] gaps = counted.stream().mapToDouble(Stats::longestGapNanos).toArray();
             Stats total = Stats.of(counted);
             return new Summary(
                     kind,
@@ -106,16 +106,8 @@ record AvailabilityResult(
                     all.size() - counted.size(),
                     total.seconds(),
                     total.failedSeconds(),
-                    median(gaps),
+                    (long) BenchmarkResults.median(gaps),
                     total.longestGapNanos());
-        }
-
-        private static long median(long[] sorted) {
-            int half = sorted.length / 2;
-            if (sorted.length == 0) {
-                return 0;
-            }
-            return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
         }
 
         /** Returns a summary for each kind of fault, one for all faults and one for the baseline. */

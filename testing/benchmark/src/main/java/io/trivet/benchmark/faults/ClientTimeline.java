@@ -1,6 +1,5 @@
 package io.trivet.benchmark.faults;
 
-import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,13 +15,8 @@ import java.util.stream.Stream;
  * @param origin the start of the round's first second
  * @param offline the periods in which the client's own node was down, so that no success was expected
  */
-record ClientTimeline(
-        String client,
-        EntryPoint entryPoint,
-        long origin,
-        List<Long> successes,
-        List<Long> violations,
-        List<TimeSpan> offline) {
+record ClientTimeline(String client, long origin, List<Long> successes, List<Long> violations, List<TimeSpan> offline) {
+
     static final long NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
     TimeSpan second(int number) {

@@ -6,8 +6,6 @@ import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.FileTrees;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,7 +27,7 @@ final class RaftTarget implements FaultTarget {
         this.product = product;
         this.store = product == RaftProduct.ETCD ? new EtcdStore(loadHttp) : new ConsulStore(loadHttp);
         this.http = adminHttp;
-        this.title = product.version() + (product == RaftProduct.ETCD ? " with default timeouts" : "") + ", 3 nodes";
+        this.title = product.version() + ", 3 nodes";
         try {
             this.directory = Files.createTempDirectory("trivet-faults").toRealPath();
             this.nodes = RaftProcess.startCluster(product, directory, RaftProcess.DEFAULT_NODES);
@@ -103,7 +101,7 @@ final class RaftTarget implements FaultTarget {
 
     private Future<EntryPoint> leader() {
         List<Future<Boolean>> answers =
-                entryPoints().stream().map(this::isLeader).toList();
+                nodes.stream().map(node -> product.isLeader(http, node.port())).toList();
         return Future.join(answers)
                 .transform(asked -> IntStream.range(0, nodes.size())
                         .filter(i ->
@@ -112,20 +110,6 @@ final class RaftTarget implements FaultTarget {
                         .findFirst()
                         .map(Future::succeededFuture)
                         .orElseGet(() -> Future.failedFuture("The cluster has no leader")));
-    }
-
-    private Future<Boolean> isLeader(EntryPoint entryPoint) {
-        if (product == RaftProduct.CONSUL) {
-            return http.getJson(entryPoint.port(), "/v1/agent/self")
-                    .map(agent -> agent.getJsonObject("Stats").getJsonObject("consul"))
-                    .map(server -> server.getString("leader").equals("true"));
-        }
-        return http.post(entryPoint.port(), "/v3/maintenance/status", Buffer.buffer("{}"))
-                .map(response -> {
-                    JsonObject json = response.json();
-                    return json.getString("leader", "")
-                            .equals(json.getJsonObject("header").getString("member_id"));
-                });
     }
 
     @Override

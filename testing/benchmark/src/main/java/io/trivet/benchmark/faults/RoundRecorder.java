@@ -120,8 +120,7 @@ final class RoundRecorder {
             if (offlineSince != NOT_YET) {
                 spans.add(new TimeSpan(offlineSince, NOT_YET));
             }
-            return new ClientTimeline(
-                    client, entryPoint, origin, List.copyOf(successes), List.copyOf(violations), spans);
+            return new ClientTimeline(client, origin, List.copyOf(successes), List.copyOf(violations), spans);
         }
     }
 }

@@ -10,10 +10,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Runs clients that each send their next operation as soon as the previous one has finished. */
-public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
+public record ClosedLoop(int count, IntFunction<Client> clientByNumber, Cancellation cancellation) {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 50;
 
@@ -23,7 +25,11 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
     public enum Verdict {
         APPLIED,
         REJECTED,
-        UNKNOWN
+        UNKNOWN;
+
+        static Verdict of(Object response, Throwable failure) {
+            return failure == null ? APPLIED : UNKNOWN;
+        }
     }
 
     /**
@@ -32,6 +38,8 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
     public record Outcome(LoadSample sample, long unknown) {}
 
     public Outcome run(Duration duration) {
+        List<Client> clients =
+                IntStream.range(0, count).mapToObj(clientByNumber).toList();
         long startNanos = System.nanoTime();
         List<ClientLoop> all = clients.stream()
                 .map(client -> new ClientLoop(client, startNanos + duration.toNanos()))
@@ -42,7 +50,7 @@ public record ClosedLoop(List<Client> clients, Cancellation cancellation) {
         long unknown = all.stream().mapToLong(loop -> loop.unknown).sum();
         long errors = all.stream().mapToLong(loop -> loop.rejected).sum() + unknown;
         List<String> remarks = errors == 0 ? List.of() : List.of(errors + " x failed operation");
-        long meanIntervalMicros = Math.max(1, (long) (seconds * 1e6 * clients.size() / Math.max(1, micros.size())));
+        long meanIntervalMicros = Math.max(1, (long) (seconds * 1e6 * count / Math.max(1, micros.size())));
         LatencyHistogram latencies = LatencyHistogram.of(micros).corrected(meanIntervalMicros);
         return new Outcome(new LoadSample(micros.size(), errors, seconds, latencies, remarks), unknown);
     }

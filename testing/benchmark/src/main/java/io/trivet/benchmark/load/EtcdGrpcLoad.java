@@ -12,35 +12,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 
 /**
  * Sends gets, puts and deletes through etcd's native gRPC API, over one connection to each node.
  *
- * @param connections the number of concurrent requests
  * @param firstNode the node at which the round-robin assignment of clients starts
  */
-public record EtcdGrpcLoad(
-        List<KV> nodes,
-        DataSet data,
-        int connections,
-        Measurement.Workload workload,
-        int firstNode,
-        Cancellation cancellation)
+public record EtcdGrpcLoad(List<KV> nodes, Measurement measurement, int firstNode, Cancellation cancellation)
         implements Load {
     @Override
     public LoadSample run(Duration duration) {
-        ByteSequence value = bytes(DataSet.randomText(data.valueBytes()));
-        return new ClosedLoop(
-                        IntStream.range(0, connections)
-                                .mapToObj(number -> client(nodes.get((firstNode + number) % nodes.size()), value))
-                                .toList(),
-                        cancellation)
-                .run(duration)
-                .sample();
+        ByteSequence value = bytes(DataSet.randomText(measurement.data().valueBytes()));
+        ClosedLoop loop = new ClosedLoop(measurement.connections(), index -> client(index, value), cancellation);
+        return loop.run(duration).sample();
     }
 
-    private Client client(KV node, ByteSequence value) {
+    private Client client(int index, ByteSequence value) {
+        KV node = nodes.get((firstNode + index) % nodes.size());
+        DataSet data = measurement.data();
+        Measurement.Workload workload = measurement.workload();
         Random random = new Random();
         return () -> {
             int number = workload == Measurement.Workload.SKEWED
@@ -57,7 +47,7 @@ public record EtcdGrpcLoad(
                 operation =
                         node.put(key, value.substring(0, random.nextInt(data.minValueBytes(), data.valueBytes() + 1)));
             }
-            return operation.handle((response, failure) -> failure == null ? Verdict.APPLIED : Verdict.UNKNOWN);
+            return operation.handle(Verdict::of);
         };
     }
 

@@ -8,23 +8,20 @@ import io.trivet.local.tools.Cancellation;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.IntStream;
 
 /** Sends gets and puts to Trivet through its Java client. */
 public record JavaClientLoad(TrivetClient trivet, Measurement measurement, Cancellation cancellation) implements Load {
     @Override
     public LoadSample run(Duration duration) {
         Buffer value = Buffer.buffer(DataSet.randomText(measurement.data().valueBytes()));
-        List<ClosedLoop.Client> clients = IntStream.range(0, measurement.connections())
-                .mapToObj(number -> client(new Random(), value))
-                .toList();
-        return new ClosedLoop(clients, cancellation).run(duration).sample();
+        ClosedLoop loop = new ClosedLoop(measurement.connections(), number -> client(value), cancellation);
+        return loop.run(duration).sample();
     }
 
-    private ClosedLoop.Client client(Random random, Buffer value) {
+    private ClosedLoop.Client client(Buffer value) {
+        Random random = new Random();
         DataSet data = measurement.data();
         int readPercent = measurement.workload().readPercent();
         return () -> {

@@ -28,6 +28,16 @@ public record TransferLoad(NumberStore store, List<Integer> ports, Measurement m
 
         /** A missing key counts as 0. */
         Future<Long> sum(int port, List<String> keys);
+
+        default Future<Verdict> increment(int port, String key) {
+            return add(port, Map.of(key, 1L));
+        }
+
+        default long awaitSum(int port, List<String> keys) {
+            Future<Long> sum = sum(port, keys)
+                    .recover(cause -> Future.failedFuture(new UserError("Cannot read keys: " + cause.getMessage())));
+            return BlockingWait.result("Reading keys", TIMEOUT, sum);
+        }
     }
 
     /** Returns the amounts to add to two different accounts. */
@@ -41,13 +51,12 @@ public record TransferLoad(NumberStore store, List<Integer> ports, Measurement m
 
     @Override
     public LoadSample run(Duration duration) {
-        List<Client> clients = IntStream.range(0, measurement.connections())
-                .mapToObj(number -> client(ports.get(number % ports.size())))
-                .toList();
-        return new ClosedLoop(clients, cancellation).run(duration).sample();
+        ClosedLoop loop = new ClosedLoop(measurement.connections(), this::client, cancellation);
+        return loop.run(duration).sample();
     }
 
-    private Client client(int port) {
+    private Client client(int number) {
+        int port = ports.get(number % ports.size());
         return () -> store.add(port, randomTransfer(measurement.data())).toCompletionStage();
     }
 
@@ -58,11 +67,7 @@ public record TransferLoad(NumberStore store, List<Integer> ports, Measurement m
                 IntStream.range(0, accounts.keys()).mapToObj(accounts::key).toList();
         long sum = 0;
         for (int first = 0; first < keys.size(); first += KEYS_PER_READ) {
-            Future<Long> part = store.sum(
-                            ports.get(0), keys.subList(first, Math.min(first + KEYS_PER_READ, keys.size())))
-                    .recover(failure ->
-                            Future.failedFuture(new UserError("Cannot read the accounts: " + failure.getMessage())));
-            sum += BlockingWait.result("Reading the accounts", TIMEOUT, part);
+            sum += store.awaitSum(ports.get(0), keys.subList(first, Math.min(first + KEYS_PER_READ, keys.size())));
         }
         long expected = keys.size() * DataSet.OPENING_BALANCE;
         if (sum != expected) {

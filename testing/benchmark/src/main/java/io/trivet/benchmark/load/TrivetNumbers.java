@@ -4,13 +4,14 @@ import io.trivet.benchmark.load.ClosedLoop.Verdict;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalHttpClient.Response;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Changes or reads several numbers with one transaction. */
+/** Changes or reads several numbers with one transaction. An increment needs no transaction. */
 public record TrivetNumbers(LocalHttpClient http) implements TransferLoad.NumberStore {
     private static final int UNAVAILABLE = 503;
 
@@ -20,7 +21,7 @@ public record TrivetNumbers(LocalHttpClient http) implements TransferLoad.Number
                 .map(each -> JsonObject.of("op", "increment", "key", each.getKey(), "by", each.getValue()));
     }
 
-    static Future<Verdict> verdict(Future<Response> write) {
+    private static Future<Verdict> verdict(Future<Response> write) {
         return write.map(response -> response.isOk()
                         ? Verdict.APPLIED
                         : response.status() == UNAVAILABLE ? Verdict.REJECTED : Verdict.UNKNOWN)
@@ -30,6 +31,11 @@ public record TrivetNumbers(LocalHttpClient http) implements TransferLoad.Number
     @Override
     public Future<Verdict> add(int port, Map<String, Long> amounts) {
         return verdict(send(port, increments(amounts).map(increment -> increment.put("min", 0))));
+    }
+
+    @Override
+    public Future<Verdict> increment(int port, String key) {
+        return verdict(http.post(port, "/v1/kv/" + key + "?increment=1", Buffer.buffer()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
 import io.trivet.benchmark.system.DiskUsage;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
+import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -63,18 +64,8 @@ public record BenchmarkResults(Map<String, String> machine, List<MeasurementResu
             return median(round -> round.sample().rate());
         }
 
-        public double minRate() {
-            return rounds.stream()
-                    .mapToDouble(round -> round.sample().rate())
-                    .min()
-                    .orElse(0);
-        }
-
-        public double maxRate() {
-            return rounds.stream()
-                    .mapToDouble(round -> round.sample().rate())
-                    .max()
-                    .orElse(0);
+        DoubleSummaryStatistics rates() {
+            return rounds.stream().mapToDouble(round -> round.sample().rate()).summaryStatistics();
         }
 
         public double percentileMillis(double percentile) {

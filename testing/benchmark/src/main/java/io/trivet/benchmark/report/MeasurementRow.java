@@ -20,8 +20,8 @@ record MeasurementRow(String name, List<String> figures, List<String> resources)
                 result.measurement().subject().title(),
                 List.of(
                         "%,.0f".formatted(result.rate()),
-                        "%,.0f".formatted(result.minRate()),
-                        "%,.0f".formatted(result.maxRate()),
+                        "%,.0f".formatted(result.rates().getMin()),
+                        "%,.0f".formatted(result.rates().getMax()),
                         millis(result.percentileMillis(50)),
                         millis(result.percentileMillis(99)),
                         millis(result.percentileMillis(99.9)),

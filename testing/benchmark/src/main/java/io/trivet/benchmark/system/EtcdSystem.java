@@ -10,7 +10,6 @@ import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.EtcdGrpcLoad;
 import io.trivet.benchmark.load.EtcdNumbers;
 import io.trivet.benchmark.load.HotKeyLoad;
-import io.trivet.benchmark.load.HotKeyLoad.EtcdCounter;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LockLoad;
 import io.trivet.benchmark.load.TransferLoad;
@@ -58,17 +57,12 @@ public final class EtcdSystem extends RaftSystem implements BulkStore {
             return new TransferLoad(numbers, ports, measurement, context.cancellation());
         }
         if (measurement.workload() == Workload.HOT) {
-            return new HotKeyLoad(new EtcdCounter(numbers), ports, measurement.connections(), context.cancellation());
+            return new HotKeyLoad(numbers, ports, measurement.connections(), context.cancellation());
         }
         return measurement.subject() == Subject.ETCD
                 ? context.wrk(measurement, "etcd", ports, round)
                 : new EtcdGrpcLoad(
-                        clients.stream().map(Client::getKVClient).toList(),
-                        measurement.data(),
-                        measurement.connections(),
-                        measurement.workload(),
-                        round,
-                        context.cancellation());
+                        clients.stream().map(Client::getKVClient).toList(), measurement, round, context.cancellation());
     }
 
     @Override

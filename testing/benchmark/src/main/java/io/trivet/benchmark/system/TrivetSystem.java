@@ -4,7 +4,6 @@ import io.trivet.benchmark.load.BulkLoad;
 import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.HotKeyLoad;
-import io.trivet.benchmark.load.HotKeyLoad.TrivetCounter;
 import io.trivet.benchmark.load.JavaClientLoad;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LockLoad;
@@ -82,9 +81,9 @@ public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
         if (measurement.workload().isBulk()) {
             return new BulkLoad(this, measurement, round, context.cancellation());
         }
+        TrivetNumbers numbers = new TrivetNumbers(context.http());
         if (measurement.workload() == Workload.TRANSFER) {
-            return new TransferLoad(
-                    new TrivetNumbers(context.http()), workerPorts(), measurement, context.cancellation());
+            return new TransferLoad(numbers, workerPorts(), measurement, context.cancellation());
         }
         if (measurement.workload() == Workload.LOCK) {
             return new LockLoad(number -> LockLoad.of(client()), measurement.connections(), context.cancellation());
@@ -96,11 +95,7 @@ public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
             return context.wrk(measurement, "consul", eachWorker(number -> port + CONSUL_PORT_OFFSET + number), round);
         }
         return measurement.workload() == Workload.HOT
-                ? new HotKeyLoad(
-                        new TrivetCounter(context.http()),
-                        workerPorts(),
-                        measurement.connections(),
-                        context.cancellation())
+                ? new HotKeyLoad(numbers, workerPorts(), measurement.connections(), context.cancellation())
                 : context.wrk(measurement, "trivet", workerPorts(), round);
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.benchmark.tools;
 
+import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -12,18 +13,13 @@ public final class BenchArguments {
 
     public static ParseResult parse(CommandLine parser, String... arguments) {
         try {
-            return parser.registerConverter(Path.class, BenchArguments::path)
+            return parser.registerConverter(Path.class, text -> Path.of(CliSupport.expandTilde(text)))
                     .setCaseInsensitiveEnumValuesAllowed(true)
                     .setOverwrittenOptionsAllowed(true)
                     .parseArgs(arguments);
         } catch (ParameterException e) {
             throw UserError.usage(e.getMessage());
         }
-    }
-
-    /** Shells do not expand a tilde that follows the equals sign of an option. */
-    private static Path path(String text) {
-        return text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
     }
 
     public static void checkRange(String option, int value, int min, int max) {

@@ -1,6 +1,9 @@
 package io.trivet.benchmark.tools;
 
+import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,10 +22,10 @@ public enum RaftProduct {
             ports { http = %4$d }, disable_update_check = true, log_level = "warn"
             """;
 
-    /** Returns the installed version, such as {@code etcd 3.4.23}. Fails if there is none. */
+    /** Describes the installed version and its timing. Fails if the program is not installed. */
     public String version() {
         return this == ETCD
-                ? ExternalTool.version("etcd", "etcd-server")
+                ? ExternalTool.version("etcd", "etcd-server") + " with default timeouts"
                 : ExternalTool.firstLine(List.of("consul", "version")) + " with raft_multiplier 1";
     }
 
@@ -30,8 +33,20 @@ public enum RaftProduct {
         return this == ETCD ? "/health" : "/v1/operator/autopilot/health";
     }
 
+    public Future<Boolean> isLeader(LocalHttpClient http, int port) {
+        if (this == CONSUL) {
+            return http.getJson(port, "/v1/agent/self")
+                    .map(agent -> agent.getJsonObject("Stats").getJsonObject("consul"))
+                    .map(server -> server.getString("leader").equals("true"));
+        }
+        return http.post(port, "/v3/maintenance/status", Buffer.buffer("{}")).map(response -> {
+            String self = response.json().getJsonObject("header").getString("member_id");
+            return response.json().getString("leader", "").equals(self);
+        });
+    }
+
     String nodeName(int index) {
-        return (this == ETCD ? "e" : "c") + (index + 1);
+        return Character.toLowerCase(name().charAt(0)) + Integer.toString(index + 1);
     }
 
     /** @param ports the client ports of all nodes, followed by as many ports for the traffic between them */

@@ -25,17 +25,16 @@ class ClosedLoopTest {
     void countsOperationsByVerdict() {
         AtomicInteger asked = new AtomicInteger();
         AtomicInteger unknown = new AtomicInteger();
-        ClosedLoop loop = new ClosedLoop(
-                List.of(
-                        () -> {
-                            asked.incrementAndGet();
-                            return later(Verdict.APPLIED);
-                        },
-                        () -> {
-                            unknown.incrementAndGet();
-                            return later(Verdict.UNKNOWN);
-                        }),
-                new Cancellation());
+        List<ClosedLoop.Client> clients = List.of(
+                () -> {
+                    asked.incrementAndGet();
+                    return later(Verdict.APPLIED);
+                },
+                () -> {
+                    unknown.incrementAndGet();
+                    return later(Verdict.UNKNOWN);
+                });
+        ClosedLoop loop = new ClosedLoop(2, clients::get, new Cancellation());
         ClosedLoop.Outcome outcome = loop.run(SHORT);
         assertEquals(asked.get(), outcome.sample().operations());
         assertEquals(unknown.get(), outcome.unknown());
@@ -46,7 +45,9 @@ class ClosedLoopTest {
     @Test
     void reportsAClientException() {
         ClosedLoop loop = new ClosedLoop(
-                List.of(() -> CompletableFuture.failedFuture(new IllegalStateException("broken"))), new Cancellation());
+                1,
+                number -> () -> CompletableFuture.failedFuture(new IllegalStateException("broken")),
+                new Cancellation());
         assertTrue(assertThrows(UserError.class, () -> loop.run(SHORT))
                 .getMessage()
                 .contains("broken"));
