@@ -20,10 +20,6 @@ public record CheckerLimits(TimeUnit unit, long skewMillis, long maxStates) {
         return new CheckerLimits(timesUnit, skewMillis, maxStates);
     }
 
-    public CheckerLimits withMaxStates(long states) {
-        return new CheckerLimits(unit, skewMillis, states);
-    }
-
     long earliestExpiry(long invoked, long ttl) {
         return plus(invoked, Math.max(0, ttl - skewMillis));
     }

@@ -20,10 +20,6 @@ public final class Linearizability {
 
     private Linearizability() {}
 
-    public static Optional<HistoryViolation> check(Collection<RecordedCall> calls) {
-        return check(calls, CheckerLimits.DEFAULT);
-    }
-
     /** Returns the first invalid key, or else the first undecided key. Returns empty only if all keys are valid. */
     public static Optional<HistoryViolation> check(Collection<RecordedCall> calls, CheckerLimits limits) {
         Map<Bytes, List<RecordedCall>> byKey = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import io.trivet.simulation.history.HistoryViolation.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Checks small histories. Each line is {@code invoked returned action condition result}; {@code e1} is an ETag. */
@@ -173,7 +174,7 @@ class LinearizabilityTest {
         String[] all = lines.toArray(String[]::new);
         assertEquals(
                 Optional.of(Kind.UNDECIDED),
-                check(CheckerLimits.DEFAULT.withMaxStates(20), all).map(HistoryViolation::kind));
+                check(new CheckerLimits(TimeUnit.MILLISECONDS, 0, 20), all).map(HistoryViolation::kind));
         assertInvalid(all);
     }
 
@@ -198,7 +199,7 @@ class LinearizabilityTest {
         lines.add("70 80 put:d:%:0 - REPLACED:e4:99:0");
         assertEquals(
                 Optional.of(Kind.NOT_LINEARIZABLE),
-                check(CheckerLimits.DEFAULT.withMaxStates(1_000), lines.toArray(String[]::new))
+                check(new CheckerLimits(TimeUnit.MILLISECONDS, 0, 1_000), lines.toArray(String[]::new))
                         .map(HistoryViolation::kind));
     }
 }

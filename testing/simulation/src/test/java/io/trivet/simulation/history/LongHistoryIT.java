@@ -15,7 +15,7 @@ class LongHistoryIT {
     private static void check(Mixture mixture) {
         for (int seed = 0; seed < 5; seed++) {
             List<RecordedCall> calls = new RandomHistory(seed, mixture).calls(CALLS);
-            assertEquals(Optional.empty(), Linearizability.check(calls), "seed " + seed);
+            assertEquals(Optional.empty(), Linearizability.check(calls, CheckerLimits.DEFAULT), "seed " + seed);
         }
     }
 
@@ -48,7 +48,7 @@ class LongHistoryIT {
         RecordedCall last =
                 calls.stream().filter(LongHistoryIT::found).reduce((a, b) -> b).orElseThrow();
         calls.set(calls.indexOf(last), last.withResult(first.result(), last.returned()));
-        Optional<HistoryViolation> violation = Linearizability.check(calls);
+        Optional<HistoryViolation> violation = Linearizability.check(calls, CheckerLimits.DEFAULT);
         assertEquals(Optional.of(HistoryViolation.Kind.NOT_LINEARIZABLE), violation.map(HistoryViolation::kind));
     }
 
