@@ -15,6 +15,7 @@ export function uuid7() {
 export async function call(method, path, { body, key, headers, wait = 0 } = {}) {
   headers = { ...AUTH, ...headers, ...(key && { "Idempotency-Key": key }) };
   const deadline = Date.now() + (wait + 20) * 1000;
+  const untrusted = new Set();
   let failure, inDoubt = false, newKeys = 10;
   while (Date.now() < deadline) {
     const url = URLS[0];
@@ -32,7 +33,11 @@ export async function call(method, path, { body, key, headers, wait = 0 } = {}) 
     } catch (error) {
       failure = error.cause ?? error; // The node is down or paused, or its certificate is not trusted.
     }
-    inDoubt = true;
+    if (/CERT|UNABLE_TO_VERIFY/.test(failure.code)) untrusted.add(url);
+    else inDoubt = true;
+    if (!inDoubt && URLS.every((each) => untrusted.has(each))) {
+      throw new Error(`No node has a trusted certificate. Nothing was changed. Check NODE_EXTRA_CA_CERTS: ${failure}`);
+    }
     URLS.push(...URLS.splice(URLS.indexOf(url), 1)); // Later calls try this node last.
     await sleep(100);
   }

@@ -1,5 +1,5 @@
 """Calls Trivet with only Python's standard library. Run it with: python3 trivet.py"""
-import contextlib, http.client, itertools, json, os, secrets, threading, time
+import contextlib, http.client, itertools, json, os, secrets, ssl, threading, time
 import urllib.error, urllib.parse, urllib.request, uuid
 
 URLS = os.environ.get("TRIVET_URL", "http://localhost:8000").split(",")
@@ -14,7 +14,7 @@ def uuid7():
 def call(method, path, body=None, key=None, headers={}, wait=0):
     """Returns the status, the body and the headers. Give each call a new idempotency key, so that its write counts once."""
     headers = {**AUTH, **headers, **({"Idempotency-Key": str(key)} if key else {})}
-    deadline, in_doubt, new_keys = time.monotonic() + wait + 20, False, 10
+    deadline, in_doubt, new_keys, untrusted = time.monotonic() + wait + 20, False, 10, set()
     while time.monotonic() < deadline:
         url = URLS[0]
         try:
@@ -34,7 +34,12 @@ def call(method, path, body=None, key=None, headers={}, wait=0):
                 return response.code, answer, response.headers
         except (OSError, http.client.HTTPException) as error:
             answer = error  # The node is down or paused, or its certificate is not trusted.
-        in_doubt = True
+        if isinstance(getattr(answer, "reason", None), ssl.SSLCertVerificationError):
+            untrusted.add(url)
+        else:
+            in_doubt = True
+        if not in_doubt and untrusted.issuperset(URLS):
+            raise RuntimeError(f"No node has a trusted certificate. Nothing was changed. Check SSL_CERT_FILE: {answer}")
         URLS[:] = sorted(URLS, key=url.__eq__)  # Later calls try this node last.
         time.sleep(0.1)
     raise RuntimeError(f"The outcome of {method} {path} is unknown: {answer}")
