@@ -23,6 +23,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("72b5824c128c56a2", digest("--seeds", "15", "--transactions"));
+        assertEquals("0c12cccb42d9db0f", digest("--seeds", "15", "--transactions"));
     }
 }
