@@ -1,5 +1,6 @@
 package io.trivet.controller;
 
+import java.util.stream.IntStream;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.election.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
@@ -48,6 +49,11 @@ final class ClusterMapManager {
     private static final long TICK_MILLIS = 250;
     private static final long REPUBLISH_MILLIS = 2_000;
 
+/** This is about twice the time that a slow cluster needs to verify a leader. */
+private static final long PAUSE_MILLIS_PER_PARTITION = 40;
+
+private static final long MAX_PAUSE_MILLIS = 2_000;
+
     private final ClusterMapTracker maps;
     private final ClusterTransport transport;
     private final Supplier<Optional<String>> session;
@@ -61,6 +67,7 @@ final class ClusterMapManager {
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
     private long publishedAt;
+private long pauseEnd = Long.MIN_VALUE;
     private boolean changing;
     private boolean stopped;
 
@@ -170,7 +177,8 @@ final class ClusterMapManager {
         if (map.version() > maps.version()) {
             Optional<ClusterMap> before = maps.newest();
             logChange(before, map);
-            maps.offer(map);
+before.ifPresent(known -> pauseMaintenance(known, map));
+maps.offer(map);
             // A node that lacks the previous version cannot apply the diff. It fetches the map after the next
             // heartbeat.
             publish(before.map(known -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(known, map)))
@@ -178,7 +186,15 @@ final class ClusterMapManager {
         }
     }
 
-    private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
+    /** A snapshot needs verified leaders in all partitions at once. A steady stream of new epochs would prevent that. */
+private void pauseMaintenance(ClusterMap before, ClusterMap map) {
+long changed = IntStream.range(0, map.partitions().size())
+.filter(partition -> map.config(partition).epoch() != before.config(partition).epoch())
+.count();
+pauseEnd = scheduler.nowMillis() + Math.min(MAX_PAUSE_MILLIS, changed * PAUSE_MILLIS_PER_PARTITION);
+}
+
+private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
         LOG.info(
                 "Map version {} of cluster {}: {}",
                 map.version(),
@@ -192,7 +208,7 @@ final class ClusterMapManager {
         if (isDueToPublish(map)) {
             publish(ClusterMapCodec.encodeUpdate(map));
         }
-        if (!changing && maintenance.next(map).isPresent()) {
+        if (!changing && scheduler.nowMillis() >= pauseEnd && maintenance.next(map).isPresent()) {
             changing = true;
             change(replicatedMap.orElseThrow(), known -> known.flatMap(this::nextMaintained))
                     .onFailure(cause ->
