@@ -15,10 +15,10 @@ import java.util.Objects;
 /** Creates and extends a worker's tables, if this release fits the cluster version that they have stored. */
 final class DatabaseSchema {
     /**
-     * Each script runs once. A further script may only add tables, and columns with defaults. The previous release must
-     * still work on the result, because an operator can go back to it.
+     * Each script runs once. A further script may add tables and columns with defaults, or make a function faster. The
+     * previous release must still work on the result, because an operator can go back to it.
      */
-    private static final List<String> SCRIPTS = List.of(script("schema.sql"));
+    private static final List<String> SCRIPTS = List.of(script("schema.sql"), script("schema-2.sql"));
 
     private static final String FIRST_ROW =
             "insert into node (timeline) values (" + PromotedDatabaseCheck.TIMELINE + ");";

@@ -17,12 +17,18 @@ import java.util.List;
  * the parts of one statement cannot see each other's changes.
  */
 final class PurgeStatement implements FencedStatement {
+    /** With a plain join and the statistics of an empty table, the planner would read all rows. */
     static final String SQL = Fence.WRITE_GUARD + """
             , d as (
               delete from rows r
               using f, unnest($4::int[], $5::int[], $6::bytea[], $7::bigint[], $8::bigint[])
-                as i(partition, fill, key, ballot, step)
-              where (r.partition, r.fill, r.key, r.ballot, r.step) = (i.partition, i.fill, i.key, i.ballot, i.step)
+                as i(partition, fill, key, ballot, step),
+                lateral (
+                  select o.ctid as place, o.ballot, o.step from rows o
+                  where (o.partition, o.fill, o.key, o.ballot, o.step) = (i.partition, i.fill, i.key, i.ballot, i.step)
+                  offset 0
+                ) found
+              where (r.ctid, r.ballot, r.step) = (found.place, found.ballot, found.step)
             )
             select f.beat from f""";
 

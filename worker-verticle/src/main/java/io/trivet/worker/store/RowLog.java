@@ -1,10 +1,10 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
+import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class RowLog {
     private final StoreSettings.Log settings;
     private final Map<Integer, Map<Bytes, HotKey>> partitions = new HashMap<>();
     private final int[] recentKeyHashes = new int[RECENT_KEYS];
-    
+
     private Append lastAppend = new Append(0);
     private long heapBytes;
     private long loggedBytes;
@@ -183,7 +183,7 @@ final class RowLog {
         private final Promise<Void> committed = Promise.promise();
 
         /** Later records refer to these very bytes. After a finalization, the row may be packed in another format. */
-private record LoggedRow(HotKey key, RowStamp stamp, byte[] packed) {}
+        private record LoggedRow(HotKey key, RowStamp stamp, byte[] packed) {}
 
         private Append(long number) {
             this.number = number;

@@ -87,6 +87,22 @@ class QueryPlansTest {
     @Test
     void statementsPlannedOnEmptyTablesUseThePrimaryKey(TestDatabase database) {
         database.start();
+        assertAllUseThePrimaryKey(database);
+    }
+
+    /** The statistics of a drained worker describe a large table without rows. */
+    @Test
+    void statementsPlannedAfterADrainUseThePrimaryKey(TestDatabase database) {
+        database.start();
+        database.sql("""
+                insert into rows select n / 200, 0, 1, n, 1, 1, null, n::text::bytea, '', repeat('x', 100)::bytea
+                from generate_series(1, 20000) as n""");
+        database.sql("delete from rows");
+        database.sql("vacuum analyze rows");
+        assertAllUseThePrimaryKey(database);
+    }
+
+    private void assertAllUseThePrimaryKey(TestDatabase database) {
         PgConnection session = database.session(PostgresConnections.SESSION_SETTINGS);
         assertAll(Stream.of(
                         LaneConnector.COMMIT_STATEMENTS,

@@ -65,7 +65,6 @@ final class StoredRowFormatTest {
     private static SampleFormat<Row> recordAfter(byte[] previous) {
         return SampleFormat.ofBuffers(
                 row -> {
-                    
                     LogRecord record = new LogRecord();
                     record.add(PRIMARY_KEY, RowCodec.pack(row), previous, previous.length);
                     return record.toBuffer();

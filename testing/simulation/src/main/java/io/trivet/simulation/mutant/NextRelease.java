@@ -24,7 +24,7 @@ public final class NextRelease {
             .replace(", 1, 2)", ", 2, 3)")
             .andIn("DatabaseSchema")
             .insertAfter(
-                    "script(\"schema.sql\")",
+                    "script(\"schema-2.sql\")",
                     ", \"create table " + NEW_TABLE + " (version int primary key);"
                             + " alter table rows add column origin text not null default '';\"")
             .andIn("SaveClusterStateStatement")
