@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import java.util.stream.IntStream;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.election.BallotGenerator;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
@@ -34,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +49,10 @@ final class ClusterMapManager {
     private static final long TICK_MILLIS = 250;
     private static final long REPUBLISH_MILLIS = 2_000;
 
-/** This is about twice the time that a slow cluster needs to verify a leader. */
-private static final long PAUSE_MILLIS_PER_PARTITION = 40;
+    /** This is about twice the time that a slow cluster needs to verify a leader. */
+    private static final long PAUSE_MILLIS_PER_PARTITION = 40;
 
-private static final long MAX_PAUSE_MILLIS = 2_000;
+    private static final long MAX_PAUSE_MILLIS = 2_000;
 
     private final ClusterMapTracker maps;
     private final ClusterTransport transport;
@@ -67,7 +67,7 @@ private static final long MAX_PAUSE_MILLIS = 2_000;
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
     private long publishedAt;
-private long pauseEnd = Long.MIN_VALUE;
+    private long pauseEnd = Long.MIN_VALUE;
     private boolean changing;
     private boolean stopped;
 
@@ -177,8 +177,8 @@ private long pauseEnd = Long.MIN_VALUE;
         if (map.version() > maps.version()) {
             Optional<ClusterMap> before = maps.newest();
             logChange(before, map);
-before.ifPresent(known -> pauseMaintenance(known, map));
-maps.offer(map);
+            before.ifPresent(known -> pauseMaintenance(known, map));
+            maps.offer(map);
             // A node that lacks the previous version cannot apply the diff. It fetches the map after the next
             // heartbeat.
             publish(before.map(known -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(known, map)))
@@ -187,14 +187,15 @@ maps.offer(map);
     }
 
     /** A snapshot needs verified leaders in all partitions at once. A steady stream of new epochs would prevent that. */
-private void pauseMaintenance(ClusterMap before, ClusterMap map) {
-long changed = IntStream.range(0, map.partitions().size())
-.filter(partition -> map.config(partition).epoch() != before.config(partition).epoch())
-.count();
-pauseEnd = scheduler.nowMillis() + Math.min(MAX_PAUSE_MILLIS, changed * PAUSE_MILLIS_PER_PARTITION);
-}
+    private void pauseMaintenance(ClusterMap before, ClusterMap map) {
+        long changed = IntStream.range(0, map.partitions().size())
+                .filter(partition -> map.config(partition).epoch()
+                        != before.config(partition).epoch())
+                .count();
+        pauseEnd = scheduler.nowMillis() + Math.min(MAX_PAUSE_MILLIS, changed * PAUSE_MILLIS_PER_PARTITION);
+    }
 
-private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
+    private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
         LOG.info(
                 "Map version {} of cluster {}: {}",
                 map.version(),
@@ -208,7 +209,9 @@ private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
         if (isDueToPublish(map)) {
             publish(ClusterMapCodec.encodeUpdate(map));
         }
-        if (!changing && scheduler.nowMillis() >= pauseEnd && maintenance.next(map).isPresent()) {
+        if (!changing
+                && scheduler.nowMillis() >= pauseEnd
+                && maintenance.next(map).isPresent()) {
             changing = true;
             change(replicatedMap.orElseThrow(), known -> known.flatMap(this::nextMaintained))
                     .onFailure(cause ->

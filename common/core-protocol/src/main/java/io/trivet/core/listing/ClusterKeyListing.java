@@ -136,14 +136,16 @@ public final class ClusterKeyListing implements KeyListing {
             long restMillis = answers.stream().mapToLong(Answer::restMillis).reduce(0, Math::max);
             long delayMillis = last == Step.HOLD ? MARK_DELAY_MILLIS : Math.min(restMillis, MAX_MARK_DELAY_MILLIS);
             if (scheduler.nowMillis() + delayMillis >= deadline) {
-return Future.failedFuture("the keys keep changing");
-}
-// While a lane rests, two rounds in quick succession may still fit between two writes.
-Future<Void> delayed = scheduler.delay(delayMillis);
-return restMillis == 0 ? delayed.map(Optional.of(Step.HOLD)) : delayed.compose(elapsed -> markAll(Step.MARK)).map(Optional.of(Step.MARK));
-}
+                return Future.failedFuture("the keys keep changing");
+            }
+            // While a lane rests, two rounds in quick succession may still fit between two writes.
+            Future<Void> delayed = scheduler.delay(delayMillis);
+            return restMillis == 0
+                    ? delayed.map(Optional.of(Step.HOLD))
+                    : delayed.compose(elapsed -> markAll(Step.MARK)).map(Optional.of(Step.MARK));
+        }
 
-/** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
+        /** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
         private Future<Void> requireFit() {
             return FutureSequence.repeat(query.span(), rest -> addPage(rest, measured, false))
                     .expecting(listed -> !measured.page().more())

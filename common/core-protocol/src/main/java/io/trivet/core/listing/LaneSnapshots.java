@@ -34,8 +34,8 @@ final class LaneSnapshots {
     private static final long MAX_RENEWAL_HOLD_MILLIS = 200;
     private static final int REST_PER_HOLD = 3;
 
-/** The pages of each snapshot take CPU time from the writers. So a shared hold counts up to this many times. */
-private static final int MAX_HOLD_WEIGHT = 3;
+    /** The pages of each snapshot take CPU time from the writers. So a shared hold counts up to this many times. */
+    private static final int MAX_HOLD_WEIGHT = 3;
 
     private final Scheduler scheduler;
     private final Map<Long, Mark> marks = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ private static final int MAX_HOLD_WEIGHT = 3;
     private Scheduler.Cancellable holdTimer = () -> {};
     private long holdStart;
     private int holdWeight;
-private long restEnd;
+    private long restEnd;
     private long totalBytes;
 
     LaneSnapshots(Scheduler scheduler) {
@@ -84,12 +84,12 @@ private long restEnd;
     /** Holds that overlap share one limit. They also end soon after their gateways have fallen silent. */
     private void hold(long id, ReplicaEnvironment env) {
         if (holds.isEmpty()) {
-holdStart = scheduler.nowMillis();
-holdWeight = 0;
-}
-if (holds.putIfAbsent(id, Promise.promise()) == null && holdWeight < MAX_HOLD_WEIGHT) {
-holdWeight++;
-}
+            holdStart = scheduler.nowMillis();
+            holdWeight = 0;
+        }
+        if (holds.putIfAbsent(id, Promise.promise()) == null && holdWeight < MAX_HOLD_WEIGHT) {
+            holdWeight++;
+        }
         long millisLeft = holdStart + env.withDistance(MAX_HOLD_MILLIS) - scheduler.nowMillis();
         if (millisLeft > 0) {
             holdTimer.cancel();
