@@ -33,7 +33,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,11 +48,6 @@ final class ClusterMapManager {
     private static final long TICK_MILLIS = 250;
     private static final long REPUBLISH_MILLIS = 2_000;
 
-    /** This is about twice the time that a slow cluster needs to verify a leader. */
-    private static final long PAUSE_MILLIS_PER_PARTITION = 40;
-
-    private static final long MAX_PAUSE_MILLIS = 2_000;
-
     private final ClusterMapTracker maps;
     private final ClusterTransport transport;
     private final Supplier<Optional<String>> session;
@@ -64,10 +58,10 @@ final class ClusterMapManager {
     private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
     private final CommandOrder order = new CommandOrder();
+    private final MovePacer pacer = new MovePacer();
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
     private long publishedAt;
-    private long pauseEnd = Long.MIN_VALUE;
     private boolean changing;
     private boolean stopped;
 
@@ -177,22 +171,12 @@ final class ClusterMapManager {
         if (map.version() > maps.version()) {
             Optional<ClusterMap> before = maps.newest();
             logChange(before, map);
-            before.ifPresent(known -> pauseMaintenance(known, map));
             maps.offer(map);
             // A node that lacks the previous version cannot apply the diff. It fetches the map after the next
             // heartbeat.
             publish(before.map(known -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(known, map)))
                     .orElseGet(() -> ClusterMapCodec.encodeUpdate(map)));
         }
-    }
-
-    /** A snapshot needs verified leaders in all partitions at once. A steady stream of new epochs would prevent that. */
-    private void pauseMaintenance(ClusterMap before, ClusterMap map) {
-        long changed = IntStream.range(0, map.partitions().size())
-                .filter(partition -> map.config(partition).epoch()
-                        != before.config(partition).epoch())
-                .count();
-        pauseEnd = scheduler.nowMillis() + Math.min(MAX_PAUSE_MILLIS, changed * PAUSE_MILLIS_PER_PARTITION);
     }
 
     private static void logChange(Optional<ClusterMap> before, ClusterMap map) {
@@ -209,15 +193,23 @@ final class ClusterMapManager {
         if (isDueToPublish(map)) {
             publish(ClusterMapCodec.encodeUpdate(map));
         }
-        if (!changing
-                && scheduler.nowMillis() >= pauseEnd
-                && maintenance.next(map).isPresent()) {
+        if (!changing && !mustPauseMoves(map) && maintenance.next(map).isPresent()) {
             changing = true;
             change(replicatedMap.orElseThrow(), known -> known.flatMap(this::nextMaintained))
                     .onFailure(cause ->
                             LOG.warn("An update of the cluster map failed and will be retried: {}", cause.getMessage()))
                     .onComplete(done -> changing = false);
         }
+    }
+
+    private boolean mustPauseMoves(ClusterMap map) {
+        int verified = discovery.workers().stream()
+                .map(NodeInfo::heartbeat)
+                .filter(heartbeat -> heartbeat.mapVersion() >= map.version())
+                .mapToInt(heartbeat -> heartbeat.partitions().verifiedCount())
+                .sum();
+        return map.partitions().stream().anyMatch(each -> each.config().isJoint())
+                && pacer.mustPause(map.version(), verified >= map.partitions().size(), scheduler.nowMillis());
     }
 
     private Optional<ClusterMap> nextMaintained(ClusterMap map) {

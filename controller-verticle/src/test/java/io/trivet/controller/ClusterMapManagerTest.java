@@ -67,30 +67,6 @@ final class ClusterMapManagerTest {
     }
 
     @Test
-    void pausesAfterManyPartitionsHaveStartedToMove() {
-        fixture.partitions = 64;
-        TestController controller = addController("c1");
-        workers(1, 3);
-        advance(3_000);
-        workers(4, 4);
-        for (int step = 0;
-                controller.map().partitions().stream()
-                        .noneMatch(each -> each.config().isJoint());
-                step++) {
-            assertTrue(step < 200, "No partition moves.");
-            advance(50);
-        }
-        long version = controller.map().version();
-
-        workers(5, 5);
-        advance(1_500);
-        assertEquals(version, controller.map().version());
-
-        advance(1_000);
-        assertEquals(5, controller.map().workers().size());
-    }
-
-    @Test
     void toleratesOneFrozenMapVoter() {
         TestController controller = addController("c1");
         workers(1, 3);

@@ -23,7 +23,6 @@ final class ControllerFixture {
     final InMemoryNetwork network = new InMemoryNetwork();
     final List<InMemoryMapVoter> workers = new ArrayList<>();
     final List<TestController> controllers = new ArrayList<>();
-    int partitions = 4;
     private long lastClusterId;
 
     final class TestController {
@@ -42,15 +41,13 @@ final class ControllerFixture {
                             (from, request) -> Future.failedFuture("unexpected request")),
                     node.scheduler());
             WorkerDiscovery discovery = new WorkerDiscovery(node.nodeList());
-            ClusterBootstrap.Settings settings =
-                    new ClusterBootstrap.Settings(partitions, 3, List.of("w1", "w2", "w3"), 0, 0);
+            ClusterBootstrap.Settings settings = new ClusterBootstrap.Settings(4, 3, List.of("w1", "w2", "w3"), 0, 0);
             ClusterBootstrap bootstrap = new ClusterBootstrap(
                     settings, discovery, node.scheduler()::nowMillis, () -> new UUID(0, ++lastClusterId));
             LostWorkerDetector availability = new LostWorkerDetector(
                     node.nodeList(), node.scheduler(), new FailureDetectionSettings(2_000, 6_000, REPLACE_AFTER));
             availability.start(maps);
-            MapMaintenance maintenance =
-                    new MapMaintenance(discovery, availability, new Planner.Settings(3, partitions));
+            MapMaintenance maintenance = new MapMaintenance(discovery, availability, new Planner.Settings(3, 4));
             mapManager = new ClusterMapManager(
                     maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
