@@ -35,9 +35,7 @@ final class ConsulDialect {
     }
 
     private static Optional<String> token(MultiMap headers, RequestTarget target) {
-        String query = target.query();
-        boolean mayHaveToken = query.contains("token") || query.contains("%");
-        Optional<String> inQuery = mayHaveToken ? QueryParameters.parse(query).get("token") : Optional.empty();
+        Optional<String> inQuery = QueryParameters.parse(target.query()).get("token");
         return Stream.concat(inQuery.stream(), headers.getAll("X-Consul-Token").stream())
                 .filter(token -> !token.isEmpty())
                 .map(token -> token.replaceAll("[\\p{Cntrl}[^\\x00-\\xFF]]", "?")) // A header cannot hold these.
