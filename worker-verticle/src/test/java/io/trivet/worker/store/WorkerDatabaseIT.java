@@ -198,6 +198,16 @@ class WorkerDatabaseIT {
     }
 
     @Test
+    void runsOnlyTheMissingScripts() {
+        await(database.start().connect().commit(write(P, entry("a", 1, 2, "new"))));
+        database.sql("update node set schema_version = 1; drop function passed_over");
+
+        await(database.start().connect().commit(write(P, entry("a", 1, 1, "old"))));
+
+        assertEquals("new", database.sql("select value from entries").get(0).getString(0));
+    }
+
+    @Test
     void acceptsTheAdditionsOfALaterRelease() {
         database.start();
         database.sql("update node set schema_version = 1000");
