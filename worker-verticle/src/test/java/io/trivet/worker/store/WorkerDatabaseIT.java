@@ -200,7 +200,8 @@ class WorkerDatabaseIT {
     @Test
     void runsOnlyTheMissingScripts() {
         await(database.start().connect().commit(write(P, entry("a", 1, 2, "new"))));
-        database.sql("update node set schema_version = 1; drop function passed_over");
+        database.sql("update node set schema_version = 1");
+        database.sql("drop function passed_over");
 
         await(database.start().connect().commit(write(P, entry("a", 1, 1, "old"))));
 
