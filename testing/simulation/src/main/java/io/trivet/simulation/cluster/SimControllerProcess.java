@@ -103,6 +103,7 @@ final class SimControllerProcess {
 
     private void tryToBecomeActive() {
         if (map.isPresent()) {
+            spreadLostMap(map.get());
             prepare(map.get().mapVoters(), Optional.empty());
             return;
         }
@@ -121,6 +122,16 @@ final class SimControllerProcess {
             int[] numbers = cluster.initialMapVoters().stream().mapToInt(i -> i).toArray();
             PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(numbers));
             prepare(config, Optional.of(initialMap(config)));
+        }
+    }
+
+    /** Real workers fetch a newer map from any controller. Here, they do so only after the faults. */
+    private void spreadLostMap(ClusterMap own) {
+        boolean lost = heartbeats.values().stream()
+                .flatMap(beat -> beat.map().stream())
+                .noneMatch(known -> known.version() >= own.version());
+        if (lost && cluster.isHealed()) {
+            publish();
         }
     }
 
