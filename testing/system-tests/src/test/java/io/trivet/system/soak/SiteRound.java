@@ -74,7 +74,7 @@ public final class SiteRound implements AutoCloseable {
 
     /** @param time how long the faults have lasted */
     public void stop(Duration time) {
-        assertTrue(load.hasCheckedEnough(time), "Too few transfers, reads, snapshots or backups succeeded.");
+        assertTrue(load.hasCheckedEnough(time), "Too few transfers, reads or backups of the bank succeeded.");
         load.stop();
         progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
         writer.stop();
