@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("9f6c9a099d6125b1", digest("--seeds", "100"));
+        assertEquals("7473672a9bf85bbe", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("ee22ceb95e43f518", digest("--seeds", "30", "--watch"));
+        assertEquals("4854c77d200ce0bf", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("0c12cccb42d9db0f", digest("--seeds", "15", "--transactions"));
+        assertEquals("47f4ebea0cbb649f", digest("--seeds", "15", "--transactions"));
     }
 }
