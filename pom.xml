@@ -82,10 +82,10 @@
     <junit4.version>4.13.2</junit4.version>
     <!-- The starter compiles against these. Applications bring their own versions. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
-    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
     <snakeyaml.version>2.4</snakeyaml.version>
-    <jackson3.version>3.3.0</jackson3.version>
+    <jackson3.version>3.3.1</jackson3.version>
     <xz.version>1.13</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
@@ -103,13 +103,13 @@
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
 
