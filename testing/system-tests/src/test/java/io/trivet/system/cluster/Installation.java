@@ -1,6 +1,8 @@
 package io.trivet.system.cluster;
 
 import io.trivet.fixture.TestRun;
+import io.trivet.local.LocalCluster;
+import io.trivet.local.tools.HttpAccess;
 import io.trivet.simulation.mutant.NextRelease;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -61,15 +64,28 @@ public record Installation(Path directory) {
         return new Installation(directory);
     }
 
-    /** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
+    /** The first use of the launcher creates its class archive, which is slow under load. */
+public void createClassArchive() {
+new HostShell(Map.of(), TIMEOUT).tryRun(List.of(command(), "local", "--version"));
+}
+
+/** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
     public void restart(LocalTestCluster cluster, String node) {
         ProcessFaults.process(cluster.data().resolve(node)).ifPresent(process -> process.stop(TIMEOUT));
         new LocalCliDriver(launcher(), cluster.data()).run("start", node);
     }
 
     /** Runs {@code trivet} against this node, and fails with its output unless it succeeds. */
-    public String trivet(NodeUnderTest node, String... arguments) {
-        return new HostShell(Map.of("TRIVET_URL", "http://127.0.0.1:" + node.port()), TIMEOUT)
+    public String trivet(LocalTestCluster cluster, String node, String... arguments) {
+        int port = cluster.node(node).port();
+        HttpAccess access = LocalCluster.findAccess(cluster.data(), port).orElse(HttpAccess.PLAIN);
+        Map<String, String> environment = new HashMap<>(Map.of("TRIVET_URL", access.url(port)));
+        access.authorization().ifPresent(header -> {
+            environment.put("TRIVET_TOKEN", header.substring("Bearer ".length()));
+            environment.put(
+                    "TRIVET_CACERT", cluster.data().resolve("certs/ca.crt").toString());
+        });
+        return new HostShell(environment, TIMEOUT)
                 .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList());
     }
 

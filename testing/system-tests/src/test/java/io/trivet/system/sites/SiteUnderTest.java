@@ -34,12 +34,20 @@ public final class SiteUnderTest implements AutoCloseable {
 
     /** @param faultTolerant whether the site has two controllers and three workers, instead of one of each */
     public SiteUnderTest(String name, Path exchange, boolean faultTolerant) throws IOException {
+        this(name, exchange, faultTolerant ? new LocalTestCluster(2, 3) : new LocalTestCluster(1, 1));
+    }
+
+    public SiteUnderTest(String name, Path exchange, LocalTestCluster cluster) {
         this.name = name;
         this.exchange = exchange;
-        this.cluster = faultTolerant ? new LocalTestCluster(2, 3) : new LocalTestCluster(1, 1);
+        this.cluster = cluster;
     }
 
     public void start(Vertx vertx) throws IOException {
+        start(vertx, List.of("--consul"));
+    }
+
+    public void start(Vertx vertx, List<String> options) throws IOException {
         JsonObject settings = new JsonObject();
         JsonObject links = JsonObject.of("SITE_TOKEN_DIR", exchange.toString(), "SITE_CA", exchange + "/ca.crt");
         // Different numbers of partitions reveal a cursor that is used at the wrong site.
@@ -47,7 +55,7 @@ public final class SiteUnderTest implements AutoCloseable {
         cluster.controllers().forEach(node -> settings.put(node.name(), links));
         cluster.workers().forEach(node -> settings.put(node.name(), JsonObject.of("PURGE_AFTER", "1s")));
         LocalCliDriver.addSettings(cluster.data(), settings);
-        cluster.start(TlsMode.ALL, "--consul");
+        cluster.start(TlsMode.ALL, options.toArray(String[]::new));
         token = Files.readString(cluster.data().resolve("token")).strip();
         run("cat $TRIVET_CACERT >>ca.crt; trivet users add other --role site --file %s/users.json >%s"
                         .formatted(cluster.data(), name))

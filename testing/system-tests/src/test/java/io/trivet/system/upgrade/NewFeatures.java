@@ -1,0 +1,60 @@
+package io.trivet.system.upgrade;
+
+import java.util.Map;
+import io.trivet.system.sites.SiteUnderTest;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.system.cluster.NodeUnderTest;
+import java.util.List;
+
+/** The requests that need the finalization. They use a shared prefix, so that their rows reach the other site. */
+public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTest consul) {
+    private static final String PREFIX = "home/new/";
+    private static final String LIST = "GET /v1/kv?prefix=home/new/";
+    private static final String DECREMENT = "{'operations':[{'op':'increment','key':'home/new/a','by':-1,'min':0}]}";
+
+    /** @param answer a part of the response after the finalization */
+    private record Feature(NodeUnderTest port, String request, String answer) {}
+
+    private List<Feature> all() {
+        return List.of(
+                new Feature(node, "POST /v1/kv/home/new/a?increment=-1&min=0", "2"),
+                new Feature(node, "POST /v1/batch " + DECREMENT, "'counter':1"),
+                new Feature(node, "POST /v1/txn " + DECREMENT, "'counter':0"),
+                new Feature(node, LIST + "&consistency=snapshot", "'fencing_number'"),
+                new Feature(node, LIST + "&start=home/new/b&limit=1", "'home/new/b/1'"),
+                new Feature(node, LIST + "&reverse=true&limit=1", "'home/new/c'"),
+                new Feature(node, LIST + "&delimiter=/", "'folders':['home/new/b/']"),
+                new Feature(node, "GET /v1/count?prefix=home/new/&end=home/new/c", "'count':2"),
+                new Feature(node, "DELETE /v1/kv?prefix=home/new/&start=home/new/c", "'deleted':1"),
+                new Feature(consul, "PUT /v1/kv/home/new/d?flags=7 consul", "true"),
+                new Feature(consul, "GET /v1/kv/home/new/d", "'Flags':7"),
+                new Feature(consul, "PUT /v1/session/create {'TTL':'10s'}", "'ID'"));
+    }
+
+    public void prepare() {
+        List.of("a", "b/1", "c").forEach(key -> calls.expect(201, node, "PUT /v1/kv/" + PREFIX + key + " 3"));
+    }
+
+    public void assertRefused() {
+        for (Feature feature : all()) {
+            // Consul's API reports an unavailable cluster with 500.
+            String text = calls.expect(feature.port.equals(consul) ? 500 : 409, feature.port, feature.request)
+                    .text();
+            assertTrue(text.contains("Nothing was changed. Run 'trivet upgrade finalize'."), feature + ": " + text);
+        }
+    }
+
+    public void assertServed() {
+        for (Feature feature : all()) {
+            String text = calls.expect(200, feature.port, feature.request).text();
+            assertTrue(text.replace('"', '\'').contains(feature.answer), feature + ": " + text);
+        }
+        assertTrue(calls.expect(409, node, "POST /v1/txn " + DECREMENT).text().contains("limit-exceeded"));
+    }
+
+    public void assertWritesReached(SiteUnderTest site) {
+        assertEquals(Map.of(PREFIX + "a", "0", PREFIX + "b/1", "3", PREFIX + "d", "consul"), site.values(PREFIX));
+    }
+}
