@@ -12,14 +12,12 @@ import io.trivet.system.cluster.ClockOffset;
 import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.ComposeTestCluster;
 import io.trivet.system.cluster.LocalTestCluster;
-import java.io.File;
+import io.trivet.system.cluster.PatchedLauncher;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +27,6 @@ class ChaosIT {
     private static final int CONTROLLERS = BOTH_ROLES ? 0 : 2;
     private static final int WORKERS = BOTH_ROLES ? 3 : 4;
     private static final Path LOGS = Path.of("target", "chaos-logs");
-    private static final Path JAR = TestRun.INSTALLATION.resolve("lib/trivet.jar");
-    private static final Path PATCHED_CLASSES = Path.of("target/patches");
 
     private final Duration time = Duration.ofMinutes(Long.getLong("minutes", TestRun.LONG ? 2 : 1));
     private final long seed = Long.getLong("seed", System.currentTimeMillis());
@@ -72,7 +68,7 @@ class ChaosIT {
             LocalTestCluster cluster = new LocalTestCluster(
                     CONTROLLERS,
                     WORKERS,
-                    patches.isEmpty() ? LocalTestCluster.PROGRAM : patchedCommand(patches),
+                    patches.isEmpty() ? LocalTestCluster.PROGRAM : PatchedLauncher.command(patches),
                     clocks,
                     TlsMode.CLUSTER);
             run(cluster, Optional.of(cluster));
@@ -83,30 +79,5 @@ class ChaosIT {
         try (ChaosRun chaos = new ChaosRun(cluster, resizable, seed, LOGS)) {
             chaos.run(time);
         }
-    }
-
-    /** Returns a replacement for deploy/local with the patched classes first on the class path, which nodes inherit. */
-    private static List<String> patchedCommand(List<SourcePatch> patches) throws IOException {
-        List<String> classPath = new ArrayList<>();
-        for (SourcePatch patch : patches) {
-            classPath.add(compile(patch).toAbsolutePath().toString());
-        }
-        classPath.add(JAR.toAbsolutePath().toString());
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                String.join(File.pathSeparator, classPath),
-                "io.trivet.local.LocalCli");
-    }
-
-    private static Path compile(SourcePatch patch) throws IOException {
-        Path directory = Files.createTempDirectory(Files.createDirectories(PATCHED_CLASSES), "classes");
-        for (Map.Entry<String, byte[]> compiled : patch.compile().entrySet()) {
-            Path file = directory.resolve(compiled.getKey().replace('.', '/') + ".class");
-            Files.createDirectories(file.getParent());
-            Files.write(file, compiled.getValue());
-        }
-        return directory;
     }
 }

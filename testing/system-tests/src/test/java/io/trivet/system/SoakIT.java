@@ -1,14 +1,17 @@
 package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.KeyView;
 import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.soak.ResourceUse;
 import io.trivet.system.soak.SiteRound;
+import io.trivet.system.soak.SoakFaults;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
 import java.io.IOException;
@@ -35,9 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SoakIT {
     private static final Path LOGS = Path.of("target", "soak-logs");
     private static final int ROUNDS = Integer.getInteger("rounds", 12);
-    private static final int MAX_CALM_MILLIS = 15_000;
     private static final int MAX_CUT_MILLIS = 30_000;
-    private static final int CUT_ONE_IN = 10;
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(3);
     private static final String HOME = "eu";
 
     private final ProgressLog progress = new ProgressLog();
@@ -50,14 +52,14 @@ class SoakIT {
 
     private SiteUnderTest eu;
     private SiteUnderTest us;
-    private int faults;
+    private SoakFaults faults;
 
     @TempDir
     private Path exchange;
 
     @AfterEach
     void stop() throws IOException {
-        progress.log("Stopping both sites after %d faults.", faults);
+        progress.log("Stopping both sites. %s", Objects.toString(faults, ""));
         for (SiteUnderTest site : Stream.of(eu, us).filter(Objects::nonNull).toList()) {
             try (site) {
                 site.cluster().saveDiagnostics(LOGS.resolve(site.name()));
@@ -69,11 +71,12 @@ class SoakIT {
     @Test
     void losesNothingAndStopsGrowing() throws IOException {
         startSites();
+        faults = new SoakFaults(eu.cluster(), this::disconnectSites, random);
         Duration length = Duration.ofMinutes(Long.getLong("soak")).dividedBy(ROUNDS);
         Instant start = Instant.now();
         ResourceUse use = new ResourceUse(LOGS.resolve("heap"));
         for (int round = 1; round <= ROUNDS; round++) {
-            progress.log("Round %d of %d, seed %d.", round, ROUNDS, seed);
+            progress.log("Round %d of %d, seed %d. %s", round, ROUNDS, seed, faults);
             runRound(round, start.plus(length.multipliedBy(round)));
             deleteKeys();
             for (SiteUnderTest site : List.of(eu, us)) {
@@ -81,18 +84,22 @@ class SoakIT {
             }
             progress.log("After each round:%n%s", use);
         }
-        assertEquals(List.of(), use.growing(), "These figures keep growing.");
+        if (ROUNDS < 3) {
+            progress.log("WARNING: Leaks were not checked, because that needs three rounds.");
+        } else {
+            assertEquals(List.of(), use.growing(), "These figures keep growing.");
+        }
+        assumeTrue(faults.canCauseAllKinds(), faults::toString);
     }
 
     private void startSites() throws IOException {
-        eu = new SiteUnderTest("eu", exchange, true);
-        us = new SiteUnderTest("us", exchange, true);
-        for (SiteUnderTest site : List.of(eu, us)) {
-            site.start(loop.vertx());
-            progress.log("%s runs in %s.", site.name(), site.cluster().location());
-        }
+        eu = new SiteUnderTest("eu", exchange, LocalTestCluster.forSoak());
+        eu.start(loop.vertx());
+        us = new SiteUnderTest("us", exchange, LocalTestCluster.forSoak());
+        us.start(loop.vertx());
         eu.linkWith(us, HOME);
         for (SiteUnderTest site : List.of(eu, us)) {
+            progress.log("%s runs in %s.", site.name(), site.cluster().location());
             views.put(site, site.client().view("").await());
         }
     }
@@ -103,13 +110,10 @@ class SoakIT {
                 SiteRound second = new SiteRound(us, number, LOGS, progress, random)) {
             List<SiteRound> rounds = List.of(first, second);
             try {
-                Duration time = Duration.between(Instant.now(), end);
-                while (Instant.now().isBefore(end)) {
-                    causeFault(rounds);
-                    TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CALM_MILLIS)));
-                }
-                rounds.forEach(round -> round.stop(time));
+                boolean enough = causeFaults(end, rounds);
+                rounds.forEach(SiteRound::stop);
                 verify(rounds);
+                assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
             } catch (AssertionError | RuntimeException e) {
                 progress.log("FAILED with seed %d: %s", seed, e.getMessage());
                 first.saveHistory();
@@ -119,16 +123,25 @@ class SoakIT {
         }
     }
 
-    private void causeFault(List<SiteRound> rounds) {
-        faults++;
-        if (random.nextInt(CUT_ONE_IN) > 0) {
-            rounds.get(random.nextInt(rounds.size())).causeFault();
-        } else {
-            progress.log("The links are cut.");
-            eu.cutLinkWith(us, HOME);
-            TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
-            eu.linkWith(us, HOME);
+    /** As in {@code ChaosIT}, the faults go on until the banks have checked enough. Returns whether they have. */
+    private boolean causeFaults(Instant end, List<SiteRound> rounds) {
+        Instant start = Instant.now();
+        faults.runUntil(end, rounds);
+        Duration time = Duration.between(start, Instant.now());
+        while (!rounds.stream().allMatch(round -> round.hasCheckedEnough(time))) {
+            if (Instant.now().isAfter(start.plus(time).plus(MAX_EXTENSION))) {
+                return false;
+            }
+            faults.runUntil(Instant.now().plusSeconds(15), rounds);
         }
+        return true;
+    }
+
+    private void disconnectSites() {
+        progress.log("The links are cut.");
+        eu.cutLinkWith(us, HOME);
+        TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
+        eu.linkWith(us, HOME);
     }
 
     private void verify(List<SiteRound> rounds) {
@@ -171,10 +184,8 @@ class SoakIT {
     }
 
     private static void sample(SiteUnderTest site, ResourceUse use) throws IOException {
-        for (String node : SiteRound.SURVIVORS) {
-            use.sampleNode(site.name() + "-" + node, site.cluster().pidOf(node));
-        }
-        String database = ClusterUnderTest.databaseOf("w1");
-        use.sampleDatabase(site.name() + "-" + database, site.cluster().data().resolve(database));
+        String name = site.name() + "-" + SiteRound.SURVIVOR;
+        use.sampleNode(name, site.cluster().pidOf(SiteRound.SURVIVOR));
+        use.sampleDatabase(name, site.cluster().postgres(SiteRound.SURVIVOR).home());
     }
 }

@@ -79,8 +79,8 @@ final class BankLoad {
                 TransferClient client = new TransferClient(i % 2 == 0 ? longTimeout : shortTimeout);
                 started.add(repeat(TRANSFER_PAUSE_MILLIS + pauseMillis, client::transfer));
             }
-            started.add(repeat(READ_PAUSE_MILLIS, this::checkSum));
-            started.add(repeat(READ_PAUSE_MILLIS, this::checkSnapshot));
+            started.add(repeat(READ_PAUSE_MILLIS + 3 * pauseMillis, this::checkSum));
+            started.add(repeat(READ_PAUSE_MILLIS + 3 * pauseMillis, this::checkSnapshot));
             return started;
         }));
     }

@@ -40,6 +40,7 @@ public record ChaosFault(Kind kind, String target, String text, Runnable action)
         DISK_FULL,
         DATABASES_KILLED,
         EVERYTHING_KILLED,
+        SITES_DISCONNECTED,
         WORKER_DRAINED,
         WORKER_ADDED,
         WORKER_REMOVED,
@@ -56,7 +57,10 @@ public record ChaosFault(Kind kind, String target, String text, Runnable action)
 
     /** Whether the fault kills the process of its target. */
     public boolean killsNode() {
-        return kind == Kind.WORKER_KILLED || kind == Kind.MACHINE_KILLED || kind == Kind.CONTROLLER_KILLED;
+        return kind == Kind.WORKER_KILLED
+                || kind == Kind.MACHINE_KILLED
+                || kind == Kind.CONTROLLER_KILLED
+                || kind == Kind.WORKER_REPLACED;
     }
 
     boolean affectsAllNodes() {
@@ -64,7 +68,7 @@ public record ChaosFault(Kind kind, String target, String text, Runnable action)
     }
 
     /** Relies on the membership changes being the last constants of {@link Kind}. */
-    boolean isMembershipChange() {
+    public boolean isMembershipChange() {
         return kind.compareTo(Kind.WORKER_DRAINED) >= 0;
     }
 }

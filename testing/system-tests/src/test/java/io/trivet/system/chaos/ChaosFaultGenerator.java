@@ -2,6 +2,7 @@ package io.trivet.system.chaos;
 
 import io.trivet.system.chaos.ChaosFault.Kind;
 import io.trivet.system.cluster.ClusterUnderTest;
+import io.trivet.system.cluster.LoopbackCut;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.support.TimedWait;
 import java.time.Duration;
@@ -12,11 +13,12 @@ import java.util.function.BiConsumer;
 
 /** Generates random faults of the kinds that the cluster under test supports. */
 public final class ChaosFaultGenerator {
+    public static final int MAX_JUMP_SECONDS = 20;
+
     private static final int MAX_LONG_PAUSE_MILLIS = 30_000;
     private static final int MAX_PAUSE_MILLIS = 8_000;
     private static final int MAX_DOWN_MILLIS = 4_000;
     private static final int MIN_MILLIS = 200;
-    private static final int MAX_JUMP_SECONDS = 20;
     private static final int MAX_STALLS = 40;
     private static final int MAX_STALL_MILLIS = 300;
 
@@ -67,6 +69,35 @@ public final class ChaosFaultGenerator {
             return disk(cluster.disks().get());
         }
         return machine(pick(MACHINE));
+    }
+
+    /** Returns a fault for a cluster of {@code LocalTestCluster.forSoak}. A removal takes the newest worker. */
+    public ChaosFault next(Kind kind) {
+        List<String> workers = cluster.workersWithData();
+        return switch (kind) {
+            case INBOUND_BLOCKED, NODE_LOSES_PACKETS -> loopback(kind);
+            case CLOCK_JUMPED -> clock(cluster.clocks().orElseThrow());
+            case DISK_FULL -> disk(cluster.disks().orElseThrow());
+            case DATABASES_KILLED -> databases();
+            case WORKER_ADDED -> membership.orElseThrow().added();
+            case WORKER_REMOVED -> membership.orElseThrow().removed(workers.get(workers.size() - 1));
+            case WORKER_REPLACED -> membership.orElseThrow().replaced(pick(workers));
+            default -> machine(kind);
+        };
+    }
+
+    private ChaosFault loopback(Kind kind) {
+        NodeUnderTest node = pick(cluster.nodes());
+        Duration time = time(MAX_LONG_PAUSE_MILLIS);
+        Runnable wait = () -> TimedWait.sleep(time);
+        boolean cut = kind == Kind.INBOUND_BLOCKED;
+        return new ChaosFault(
+                kind,
+                node.name(),
+                "%s %s, %d s".formatted(node.name(), cut ? "cannot receive" : "loses packets", time.toSeconds()),
+                cut
+                        ? () -> LoopbackCut.during(node, wait)
+                        : () -> LoopbackCut.losePackets(node, NetworkFaults.LOSS_PROBABILITY, wait));
     }
 
     /** Returns an outage of the whole cluster or a membership change. */

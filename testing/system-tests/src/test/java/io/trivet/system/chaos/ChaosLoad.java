@@ -66,7 +66,7 @@ final class ChaosLoad {
 
     /** The bank shares the nodes and the response counts with this load. */
     BankLoad createBank(SplittableRandom bankRandom) {
-        return new BankLoad(loop, longTimeout, shortTimeout, pace.pauseMillis(), bankRandom);
+        return new BankLoad(loop, longTimeout, shortTimeout, pace.bankPauseMillis(), bankRandom);
     }
 
     void start() {

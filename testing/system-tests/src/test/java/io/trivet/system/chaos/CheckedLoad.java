@@ -93,7 +93,7 @@ public final class CheckedLoad implements AutoCloseable {
                 random);
     }
 
-    ClusterInspector inspector() {
+    public ClusterInspector inspector() {
         return inspector;
     }
 

@@ -36,7 +36,7 @@ final class MembershipFaults {
         };
     }
 
-    private ChaosFault added() {
+    ChaosFault added() {
         return change(
                 Kind.WORKER_ADDED,
                 ChaosFault.MEMBERSHIP,
@@ -44,14 +44,14 @@ final class MembershipFaults {
                 () -> load.nodeUp(cluster.addWithRetries(TIMEOUT)));
     }
 
-    private ChaosFault removed(String worker) {
+    ChaosFault removed(String worker) {
         return change(Kind.WORKER_REMOVED, worker, worker + " removed", () -> {
             load.nodeRemoved(cluster.node(worker));
             cluster.retry(TIMEOUT, () -> cluster.remove(worker));
         });
     }
 
-    private ChaosFault replaced(String worker) {
+    ChaosFault replaced(String worker) {
         return change(Kind.WORKER_REPLACED, worker, worker + " lost with all its data, and replaced", () -> {
             cluster.lose(worker);
             cluster.retry(TIMEOUT, () -> cluster.replace(worker));

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 
 /** Generates network faults: one-way cuts, two-way cuts and packet loss. Clients can always reach every node. */
 final class NetworkFaults {
-    private static final double LOSS_PROBABILITY = 0.3;
+    static final double LOSS_PROBABILITY = 0.3;
 
     private final ClusterUnderTest.Network network;
     private final ClusterUnderTest cluster;

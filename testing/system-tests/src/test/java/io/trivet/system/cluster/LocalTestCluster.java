@@ -3,6 +3,7 @@ package io.trivet.system.cluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.local.LocalCluster;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
@@ -12,6 +13,7 @@ import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
 import io.trivet.system.cluster.HostShell.Result;
 import io.trivet.system.support.TimedWait;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,8 +24,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -38,6 +38,9 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
 
+    /** A worker waits up to a minute before it restarts its own PostgreSQL. */
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(90);
+
     /** Matches a running process in the output of {@code deploy/local status}. */
     private static final Pattern PROCESS = Pattern.compile(" pid (\\d+)");
 
@@ -46,6 +49,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     private static final int CONTROLLER_PORT_STEP = 100;
     private static final int MAX_WORKERS = 9;
+    private static final int MAX_SOAK_WORKERS = 99;
     /**
      * Keeps all derived ports below the ephemeral range. Otherwise an outgoing connection could take the port of a
      * worker that is added later.
@@ -61,8 +65,9 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private final Path data;
     private final int controllers;
     private final int port;
-    private final WorkerSet workerSet;
+    private final LocalWorkers workerSet;
     private final boolean clocks;
+    private final boolean ownPostgres;
     private final TlsMode defaultTls;
     private boolean closed;
 
@@ -77,11 +82,24 @@ public final class LocalTestCluster implements ClusterUnderTest {
      */
     public LocalTestCluster(int controllers, int workers, List<String> program, boolean clocks, TlsMode defaultTls)
             throws IOException {
+        this(controllers, workers, program, clocks, defaultTls, findBasePort(controllers, MAX_WORKERS, 1), false);
+    }
+
+    private LocalTestCluster(
+            int controllers,
+            int workers,
+            List<String> program,
+            boolean clocks,
+            TlsMode defaultTls,
+            int port,
+            boolean ownPostgres)
+            throws IOException {
+        this.ownPostgres = ownPostgres;
         this.defaultTls = defaultTls;
         this.clocks = clocks;
         this.controllers = controllers;
-        this.port = findBasePort(controllers);
-        this.workerSet = new WorkerSet(port, workers);
+        this.port = port;
+        this.workerSet = new LocalWorkers(port, workers);
         directory = Files.createTempDirectory("trivet-system-test").toRealPath();
         // PostgreSQL needs access, and runs as another user if the test runs as root.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -89,6 +107,23 @@ public final class LocalTestCluster implements ClusterUnderTest {
         local = new LocalCliDriver(program, data);
         // Clean up even if the test is interrupted.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    }
+
+    /**
+     * Returns three nodes with both roles and {@code DATA_DIR}, which support clock jumps and {@link LoopbackCut}.
+     * Start one such cluster before you create the next. Each then has its own blocks of ports for later workers.
+     */
+    public static LocalTestCluster forSoak() throws IOException {
+        List<String> program = PatchedLauncher.command(List.of(ClockOffset.PATCH, PatchedLauncher.WITHOUT_POSTGRES));
+        int port = findBasePort(0, MAX_SOAK_WORKERS, CONTROLLER_PORT_STEP);
+        LocalTestCluster cluster = new LocalTestCluster(0, 3, program, true, TlsMode.ALL, port, true);
+        JsonObject settings = new JsonObject();
+        for (NodeUnderTest node : new LocalWorkers(port, MAX_SOAK_WORKERS).all()) {
+            Path dataDir = cluster.data.resolve(ClusterUnderTest.databaseOf(node.name()));
+            settings.put(node.name(), LoopbackCut.settings(node).put("DATA_DIR", dataDir.toString()));
+        }
+        LocalCliDriver.addSettings(cluster.data, settings);
+        return cluster;
     }
 
     @Override
@@ -121,20 +156,22 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Whether there are ports for another worker. */
     public boolean hasRoom() {
-        return workerSet.hasRoom();
+        return workerSet.lastNumber() < MAX_WORKERS;
     }
 
     public Path data() {
         return data;
     }
 
-    private Path postgres(String worker) {
-        return data.resolve(ClusterUnderTest.databaseOf(worker));
+    public PostgresServer postgres(String worker) {
+        return ProcessFaults.postgres(data.resolve(ClusterUnderTest.databaseOf(worker)));
     }
 
     @Override
     public PostgresAccess postgresOf(String worker) {
-        return PostgresServer.in(postgres(worker)).access();
+        PostgresAccess access = postgres(worker).access();
+        String host = ownPostgres ? postgres(worker).home().toString() : access.host();
+        return new PostgresAccess(host, access.port(), access.database(), access.user(), access.password());
     }
 
     @Override
@@ -187,7 +224,12 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Kills a worker and its database permanently. */
     public void lose(String worker) {
-        run("kill", worker, ClusterUnderTest.databaseOf(worker));
+        String database = ClusterUnderTest.databaseOf(worker);
+        if (ownPostgres) {
+            kill(List.of(worker, database));
+        } else {
+            run("kill", worker, database);
+        }
         workerSet.lose(worker);
     }
 
@@ -227,7 +269,22 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     @Override
     public void start(List<String> names) {
-        run(Stream.concat(Stream.of("start"), names.stream()).toArray(String[]::new));
+        if (ownPostgres) {
+            names.forEach(this::startOrAwait);
+        } else {
+            run(Stream.concat(Stream.of("start"), names.stream()).toArray(String[]::new));
+        }
+    }
+
+    private void startOrAwait(String name) {
+        if (name.startsWith("pg")) {
+            Waits.within(RESTART_TIMEOUT)
+                    .pollInterval(Duration.ofMillis(200))
+                    .alias("the restart of " + name)
+                    .until(() -> ProcessFaults.process(data.resolve(name)).isPresent());
+        } else {
+            run("start", name);
+        }
     }
 
     @Override
@@ -248,7 +305,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private void setDisk(String database, boolean full) {
         ProcessFaults.setDiskFull(data.resolve(database), full);
         if (!full && ProcessFaults.process(data.resolve(database)).isEmpty()) {
-            run("start", database);
+            start(List.of(database));
         }
     }
 
@@ -288,8 +345,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
         }
         for (NodeUnderTest worker : workers()) {
             diagnostics.copy(
-                    worker.name() + "-postgres.log",
-                    PostgresServer.in(postgres(worker.name())).log());
+                    worker.name() + "-postgres.log", postgres(worker.name()).log());
         }
     }
 
@@ -302,6 +358,10 @@ public final class LocalTestCluster implements ClusterUnderTest {
         if (local.tryRun("down").code() != 0) {
             processes().forEach(ProcessHandle::destroyForcibly);
         }
+        if (ownPostgres) {
+            // A killed worker leaves its PostgreSQL running.
+            workers().forEach(worker -> postgres(worker.name()).kill());
+        }
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
@@ -312,77 +372,17 @@ public final class LocalTestCluster implements ClusterUnderTest {
     }
 
     /** Returns a port for the first controller such that all ports derived from it are free. */
-    private static int findBasePort(int controllers) {
+    private static int findBasePort(int controllers, int workers, int multipleOf) {
         for (int i = 0; i < PORT_ATTEMPTS; i++) {
-            int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT);
+            int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT) / multipleOf * multipleOf;
             if (PORT_OFFSETS.stream()
                     .flatMapToInt(offset -> IntStream.range(0, Math.max(1, controllers))
                             .map(each -> port + offset + each * CONTROLLER_PORT_STEP)
-                            .flatMap(from -> IntStream.rangeClosed(from, from + MAX_WORKERS)))
+                            .flatMap(from -> IntStream.rangeClosed(from, from + workers)))
                     .allMatch(LocalPorts::isFree)) {
                 return port;
             }
         }
         throw new IllegalStateException("Cannot find a free range of ports for the cluster.");
-    }
-
-    /** Tracks the current workers. This class is thread-safe. */
-    private static final class WorkerSet {
-        private final int port;
-
-        private final Set<Integer> workers = new TreeSet<>();
-        private final Set<Integer> lost = new TreeSet<>();
-        private int last;
-
-        /**
-         * @param port the first controller's port; worker N listens on {@code port + N}
-         */
-        WorkerSet(int port, int count) {
-            this.port = port;
-            for (int i = 0; i < count; i++) {
-                grow();
-            }
-        }
-
-        private NodeUnderTest node(int number) {
-            return new NodeUnderTest("w" + number, port + number);
-        }
-
-        private static int number(String worker) {
-            return Integer.parseInt(worker.substring(1));
-        }
-
-        /** Worker numbers are never reused. */
-        synchronized NodeUnderTest grow() {
-            workers.add(++last);
-            return node(last);
-        }
-
-        synchronized boolean hasRoom() {
-            return last < MAX_WORKERS;
-        }
-
-        synchronized void remove(String worker) {
-            workers.remove(number(worker));
-        }
-
-        synchronized void lose(String worker) {
-            lost.add(number(worker));
-        }
-
-        synchronized void replace(String worker) {
-            lost.remove(number(worker));
-        }
-
-        synchronized List<NodeUnderTest> all() {
-            return workers.stream().map(this::node).toList();
-        }
-
-        synchronized List<String> withData() {
-            return workers.stream()
-                    .filter(number -> !lost.contains(number))
-                    .map(number -> "w" + number)
-                    .toList();
-        }
     }
 }

@@ -25,21 +25,37 @@ public final class LoopbackCut {
     /** Gives each node a known port for its messages. Call this before the cluster starts. */
     public static void prepare(LocalTestCluster cluster) {
         JsonObject settings = new JsonObject();
-        cluster.nodes()
-                .forEach(node -> settings.put(node.name(), JsonObject.of("BUS_PORT", node.port() + BUS_PORT_OFFSET)));
+        cluster.nodes().forEach(node -> settings.put(node.name(), settings(node)));
         LocalCliDriver.addSettings(cluster.data(), settings);
     }
 
+    static JsonObject settings(NodeUnderTest node) {
+        return JsonObject.of("BUS_PORT", node.port() + BUS_PORT_OFFSET);
+    }
+
     public static void during(NodeUnderTest node, Runnable steps) {
+        drop(node, "", steps);
+    }
+
+    /** Drops only a share of the packets. This needs the kernel's match {@code statistic}. */
+    public static void losePackets(NodeUnderTest node, double probability, Runnable steps) {
+        drop(node, " -m statistic --mode random --probability " + probability, steps);
+    }
+
+    private static void drop(NodeUnderTest node, String match, Runnable steps) {
         // The rule loses its effect even if the test is killed.
         LocalDateTime expiry = LocalDateTime.now(ZoneOffset.UTC).plusMinutes(3).withNano(0);
-        String rule = "INPUT -i lo -p tcp -m multiport --ports %d,%d -m time --datestop %s -j DROP"
-                .formatted(node.port() + CLUSTER_PORT_OFFSET, node.port() + BUS_PORT_OFFSET, expiry);
+        String rule = "INPUT -i lo -p tcp -m multiport --ports %d,%d -m time --datestop %s%s -j DROP"
+                .formatted(node.port() + CLUSTER_PORT_OFFSET, node.port() + BUS_PORT_OFFSET, expiry, match);
         SHELL.run(("iptables -w -I " + rule).split(" "));
+        Runnable remove = () -> SHELL.run(("iptables -w -D " + rule).split(" "));
+        Thread atExit = new Thread(remove);
         try {
+            Runtime.getRuntime().addShutdownHook(atExit);
             steps.run();
         } finally {
-            SHELL.run(("iptables -w -D " + rule).split(" "));
+            remove.run();
+            Runtime.getRuntime().removeShutdownHook(atExit);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.system.cluster;
 
+import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class ProcessFaults {
     /** Returns the node or PostgreSQL server that is running in the directory. */
     static Optional<ProcessControl> process(Path directory) {
         if (directory.getFileName().toString().startsWith("pg")) {
-            return PostgresServer.in(directory).process();
+            return postgres(directory).process();
         }
         Path file = directory.resolve("pid");
         if (!Files.exists(file)) {
@@ -38,6 +39,12 @@ final class ProcessFaults {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The directory may be a {@code DATA_DIR}. */
+    static PostgresServer postgres(Path directory) {
+        Path own = OwnPostgres.home(directory);
+        return PostgresServer.in(Files.exists(own) ? own : directory);
     }
 
     /** Imitates a full disk with a file size limit of 8 KiB. New child processes inherit the limit. */

@@ -52,6 +52,12 @@ record SessionHistory(String id, String lock, long ttl, List<Call> calls) {
         }
     }
 
+    /** A clock that is wrong within the TTL after the last renewal may end the session early. All other rules hold. */
+    SessionHistory withWrongClock(long from, long until) {
+        long renewed = lastStart(calls(Outcome.DONE, Step.RENEW));
+        return from <= renewed + ttl && renewed <= until ? new SessionHistory(id, lock, 0, calls) : this;
+    }
+
     private void verifyOwnCalls() {
         long ended =
                 Math.min(firstEnd(calls(Outcome.DONE, Step.DESTROY)), firstEnd(calls(Outcome.REFUSED, Step.RENEW)));

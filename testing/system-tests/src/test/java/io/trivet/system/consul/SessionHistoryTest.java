@@ -1,5 +1,6 @@
 package io.trivet.system.consul;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,6 +42,13 @@ class SessionHistoryTest {
         String message = assertThrows(GuaranteeViolation.class, () -> SessionHistory.verify(both))
                 .getMessage();
         assertTrue(message.contains(expected), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 39, 50", "10, 40, 0", "90, 99, 0", "91, 99, 50"})
+    void dropsTheTtlOnlyIfAClockIsWrongWithinIt(long from, long until, long ttl) {
+        assertEquals(
+                ttl, session("RENEW DONE 40 41").withWrongClock(from, until).ttl());
     }
 
     private static SessionHistory session(String text) {

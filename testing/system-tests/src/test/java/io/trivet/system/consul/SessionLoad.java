@@ -16,10 +16,13 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +47,7 @@ public final class SessionLoad implements AutoCloseable {
              {"KV": {"Verb": "set", "Key": "%1$s/data", "Flags": %3$d}}]""";
 
     private final Queue<SessionHistory> sessions = new ConcurrentLinkedQueue<>();
+    private final Map<Long, Long> clockJumpEndsByStart = new ConcurrentHashMap<>();
     private final AtomicLong writes = new AtomicLong();
     private final AtomicLong expiries = new AtomicLong();
     private final Random random = new Random();
@@ -145,6 +149,13 @@ public final class SessionLoad implements AutoCloseable {
                 .getLong("ModifyIndex");
     }
 
+    /** Runs a fault that makes a clock wrong and corrects it. Sessions may end before their TTL meanwhile. */
+    public void duringClockJump(Runnable fault) {
+        long start = System.nanoTime();
+        fault.run();
+        clockJumpEndsByStart.put(start, System.nanoTime());
+    }
+
     /** Waits until this many further sessions have held a lock. */
     public void awaitHolders(int more) {
         long wanted = holders() + more;
@@ -164,7 +175,9 @@ public final class SessionLoad implements AutoCloseable {
                 && Stream.of(Step.WRITE, Step.RELEASE, Step.DESTROY).allMatch(step -> count(Outcome.DONE, step) > 0));
         close();
         clients.forEach(calls -> calls.stop(Duration.ofMinutes(1)));
-        SessionHistory.verify(sessions);
+        List<SessionHistory> all = new ArrayList<>(sessions);
+        clockJumpEndsByStart.forEach((start, end) -> all.replaceAll(session -> session.withWrongClock(start, end)));
+        SessionHistory.verify(all);
         return summary();
     }
 

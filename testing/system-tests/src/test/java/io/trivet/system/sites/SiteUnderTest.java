@@ -54,6 +54,10 @@ public final class SiteUnderTest implements AutoCloseable {
         links.put("PARTITIONS", name.equals("eu") ? 16 : 24);
         cluster.controllers().forEach(node -> settings.put(node.name(), links));
         cluster.workers().forEach(node -> settings.put(node.name(), JsonObject.of("PURGE_AFTER", "1s")));
+        if (cluster.controllers().isEmpty()) {
+            // All nodes have both roles, also those that join later.
+            settings.mergeIn(links).put("PURGE_AFTER", "1s");
+        }
         LocalCliDriver.addSettings(cluster.data(), settings);
         cluster.start(TlsMode.ALL, options.toArray(String[]::new));
         token = Files.readString(cluster.data().resolve("token")).strip();

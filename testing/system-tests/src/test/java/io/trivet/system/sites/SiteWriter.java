@@ -32,9 +32,13 @@ public final class SiteWriter {
     private int written;
 
     public SiteWriter(SiteUnderTest site) {
+        this(site, PAUSE);
+    }
+
+    public SiteWriter(SiteUnderTest site, Duration pause) {
         this.client = site.client();
         this.name = site.name();
-        this.calls = new RepeatedCalls("writer-" + name, PAUSE, () -> write(written++));
+        this.calls = new RepeatedCalls("writer-" + name, pause, () -> write(written++));
     }
 
     private void write(int i) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class LockedCounter {
     private static final String KEY = "locked/counter";
     private static final int CLIENTS = 3;
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     /** Many faults last longer, so that holders lose their locks. */
     private static final Duration LEASE = Duration.ofSeconds(3);

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ShortWatches {
     private static final String PREFIX = "watched/";
     private static final Duration TTL = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     private static final double MAX_SKIPPED_SHARE = 0.1;
 

@@ -3,16 +3,19 @@ package io.trivet.system.soak;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.ListOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.system.check.BankLedger;
 import io.trivet.system.support.RepeatedCalls;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Repeats one kind of call, and measures how long it waits during the faults and how often it fails. */
 final class TimedCalls {
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
     private final String name;
@@ -49,6 +52,18 @@ final class TimedCalls {
                         BankLedger.ACCOUNTS.size(),
                         client.count(BankLedger.ACCOUNT_PREFIX).await(),
                         "A list has missed an account."));
+    }
+
+    static TimedCalls ofSnapshots(TrivetClient client) {
+        ListOptions options = new ListOptions().setSnapshot(true).setValues(true);
+        return new TimedCalls("snapshots", () -> {
+            Map<String, Long> balances = new HashMap<>();
+            client.list(BankLedger.ACCOUNT_PREFIX, options)
+                    .await()
+                    .entries()
+                    .forEach(entry -> balances.put(entry.key(), Long.valueOf(entry.text())));
+            BankLedger.checkSum("A snapshot of the Java client", balances);
+        });
     }
 
     /** Returns a summary. */

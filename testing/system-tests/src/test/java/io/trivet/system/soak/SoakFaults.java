@@ -1,0 +1,123 @@
+package io.trivet.system.soak;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.system.chaos.ChaosFault.Kind;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.LoopbackCut;
+import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.support.TimedWait;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** Causes every kind of fault once, in a random order, and then starts again. Many faults come in pairs. */
+public final class SoakFaults {
+    private static final int MAX_CALM_MILLIS = 15_000;
+
+    /** These faults affect one node, and may accompany another fault. */
+    private static final List<Kind> OF_ONE_NODE = List.of(
+            Kind.WORKER_PAUSED,
+            Kind.WORKER_KILLED,
+            Kind.WORKER_SLOW,
+            Kind.DATABASE_PAUSED,
+            Kind.DATABASE_KILLED,
+            Kind.DATABASE_SLOW,
+            Kind.MACHINE_PAUSED,
+            Kind.MACHINE_KILLED,
+            Kind.INBOUND_BLOCKED,
+            Kind.NODE_LOSES_PACKETS,
+            Kind.CLOCK_JUMPED,
+            Kind.DISK_FULL);
+
+    private static final List<Kind> OF_A_SITE =
+            List.of(Kind.DATABASES_KILLED, Kind.SITES_DISCONNECTED, Kind.WORKER_ADDED, Kind.WORKER_REPLACED);
+
+    private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+    private final Map<Kind, String> impossible = new EnumMap<>(Kind.class);
+    private final List<Kind> remaining = new ArrayList<>();
+    private final Runnable disconnectSites;
+    private final SplittableRandom random;
+    private int pairs;
+
+    /** @param cluster serves to find out which faults this machine can cause */
+    public SoakFaults(LocalTestCluster cluster, Runnable disconnectSites, SplittableRandom random) {
+        this.disconnectSites = disconnectSites;
+        this.random = random;
+        NodeUnderTest node = cluster.nodes().get(0);
+        probe(Kind.INBOUND_BLOCKED, () -> LoopbackCut.during(node, () -> {}));
+        probe(Kind.NODE_LOSES_PACKETS, () -> LoopbackCut.losePackets(node, 0, () -> {}));
+        probe(Kind.DISK_FULL, () -> assertTrue(cluster.disks().isPresent(), "Install prlimit."));
+    }
+
+    private void probe(Kind kind, Runnable attempt) {
+        try {
+            attempt.run();
+        } catch (AssertionError | UncheckedIOException failure) {
+            impossible.put(kind, failure.getMessage());
+        }
+    }
+
+    private List<Kind> possibleKinds() {
+        return Stream.concat(OF_ONE_NODE.stream(), OF_A_SITE.stream())
+                .filter(kind -> !impossible.containsKey(kind))
+                .toList();
+    }
+
+    /** Goes on beyond the end, in pairs and without breaks, until each kind has happened once in this soak. */
+    public void runUntil(Instant end, List<SiteRound> sites) {
+        do {
+            if (remaining.isEmpty()) {
+                possibleKinds().forEach(kind -> remaining.add(random.nextInt(remaining.size() + 1), kind));
+            }
+            Kind kind = remaining.remove(0);
+            SiteRound site = sites.get(random.nextInt(sites.size()));
+            cause(kind, site, end);
+            if (kind == Kind.WORKER_ADDED) {
+                // The site plan and the comparison of samples rely on the first three nodes.
+                cause(Kind.WORKER_REMOVED, site, end);
+            }
+        } while (Instant.now().isBefore(end) || !counts.keySet().containsAll(possibleKinds()));
+    }
+
+    private void cause(Kind kind, SiteRound site, Instant end) {
+        boolean late = Instant.now().isAfter(end);
+        counts.merge(kind, 1, Integer::sum);
+        if (kind == Kind.SITES_DISCONNECTED) {
+            disconnectSites.run();
+        } else {
+            boolean paired = kind != Kind.DATABASES_KILLED && (late || random.nextBoolean());
+            pairs += site.causeFaults(kind, paired ? takeSecondKind() : Optional.empty()) ? 1 : 0;
+        }
+        TimedWait.sleep(Duration.ofMillis(late ? 0 : random.nextInt(MAX_CALM_MILLIS)));
+        site.awaitSettled();
+    }
+
+    private Optional<Kind> takeSecondKind() {
+        Optional<Kind> second = remaining.stream().filter(OF_ONE_NODE::contains).findFirst();
+        second.ifPresent(kind -> {
+            remaining.remove(kind);
+            counts.merge(kind, 1, Integer::sum);
+        });
+        return second;
+    }
+
+    public boolean canCauseAllKinds() {
+        return impossible.isEmpty();
+    }
+
+    @Override
+    public String toString() {
+        return "Faults so far: %s. Two at once: %d times.".formatted(counts, pairs)
+                + (canCauseAllKinds()
+                        ? ""
+                        : "\nWARNING: THE SOAK IS INCOMPLETE. This machine cannot cause " + impossible);
+    }
+}
