@@ -4,6 +4,7 @@ import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,13 +41,14 @@ public enum RaftProduct {
                     .map(server -> server.getString("leader").equals("true"));
         }
         return http.post(port, "/v3/maintenance/status", Buffer.buffer("{}")).map(response -> {
-            String self = response.json().getJsonObject("header").getString("member_id");
-            return response.json().getString("leader", "").equals(self);
+            JsonObject status = response.json();
+            String self = status.getJsonObject("header").getString("member_id");
+            return status.getString("leader", "").equals(self);
         });
     }
 
     String nodeName(int index) {
-        return Character.toLowerCase(name().charAt(0)) + Integer.toString(index + 1);
+        return (this == ETCD ? "e" : "c") + (index + 1);
     }
 
     /** @param ports the client ports of all nodes, followed by as many ports for the traffic between them */
