@@ -58,7 +58,7 @@ final class ClusterMapManager {
     private final ControllerCandidacy candidacy;
     private final BallotGenerator ballots;
     private final CommandOrder order = new CommandOrder();
-    private final MovePacer pacer = new MovePacer();
+
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
     private long publishedAt;
@@ -193,23 +193,13 @@ final class ClusterMapManager {
         if (isDueToPublish(map)) {
             publish(ClusterMapCodec.encodeUpdate(map));
         }
-        if (!changing && !mustPauseMoves(map) && maintenance.next(map).isPresent()) {
+        if (!changing && maintenance.next(map).isPresent()) {
             changing = true;
             change(replicatedMap.orElseThrow(), known -> known.flatMap(this::nextMaintained))
                     .onFailure(cause ->
                             LOG.warn("An update of the cluster map failed and will be retried: {}", cause.getMessage()))
                     .onComplete(done -> changing = false);
         }
-    }
-
-    private boolean mustPauseMoves(ClusterMap map) {
-        int verified = discovery.workers().stream()
-                .map(NodeInfo::heartbeat)
-                .filter(heartbeat -> heartbeat.mapVersion() >= map.version())
-                .mapToInt(heartbeat -> heartbeat.partitions().verifiedCount())
-                .sum();
-        return map.partitions().stream().anyMatch(each -> each.config().isJoint())
-                && pacer.mustPause(map.version(), verified >= map.partitions().size(), scheduler.nowMillis());
     }
 
     private Optional<ClusterMap> nextMaintained(ClusterMap map) {

@@ -35,7 +35,7 @@ final class Controller implements ControllerRole {
                 scheduler,
                 discovery,
                 bootstrap,
-                new MapMaintenance(discovery, server.availability(), settings.plan()),
+                new MapMaintenance(discovery, server.availability(), settings.plan(), scheduler::nowMillis),
                 candidacy);
         this.sites = new SiteManager(vertx, scheduler, server, settings.sites(), mapManager::isLeading);
         this.console = new Console(vertx, server, settings.console(), scheduler);

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,16 +34,20 @@ final class MapMaintenance {
     private final WorkerDiscovery discovery;
     private final LostWorkerDetector availability;
     private final Planner planner;
+    private final MovePacer pacer = new MovePacer();
+    private final LongSupplier clock;
     private final Set<UUID> loggedNameClashes = new HashSet<>();
 
     private Map<String, Long> loggedZoneRisks = Map.of();
     private int votersSyncedEpoch = -1;
     private Optional<Idle> idle = Optional.empty();
 
-    MapMaintenance(WorkerDiscovery discovery, LostWorkerDetector availability, Planner.Settings settings) {
+    MapMaintenance(
+            WorkerDiscovery discovery, LostWorkerDetector availability, Planner.Settings settings, LongSupplier clock) {
         this.discovery = discovery;
         this.availability = availability;
         this.planner = new Planner(settings);
+        this.clock = clock;
     }
 
     /** An input for which the planner found nothing to do. Planning is skipped until the input changes. */
@@ -78,13 +83,27 @@ final class MapMaintenance {
         if (idle.equals(Optional.of(now))) {
             return Optional.empty();
         }
-        Optional<ClusterMap> next = continueRecovery(map, health).or(() -> planner.nextMap(map, health));
+        Optional<ClusterMap> recovered = continueRecovery(map, health);
+        boolean isMoving =
+                map.partitions().stream().anyMatch(each -> each.config().isJoint());
+        if (recovered.isPresent() || isMoving && pacer.mustPause(map.version(), isVerified(map), clock.getAsLong())) {
+            return recovered;
+        }
+        Optional<ClusterMap> next = planner.nextMap(map, health);
         idle = next.isPresent() ? Optional.empty() : Optional.of(now);
-        if (next.isEmpty()
-                && map.partitions().stream().noneMatch(each -> each.config().isJoint())) {
+        if (next.isEmpty() && !isMoving) {
             warnOfZones(map);
         }
         return next;
+    }
+
+    private boolean isVerified(ClusterMap map) {
+        int verified = discovery.workers().stream()
+                .map(NodeInfo::heartbeat)
+                .filter(heartbeat -> heartbeat.mapVersion() >= map.version())
+                .mapToInt(heartbeat -> heartbeat.partitions().verifiedCount())
+                .sum();
+        return verified >= map.partitions().size();
     }
 
     private void warnOfZones(ClusterMap map) {

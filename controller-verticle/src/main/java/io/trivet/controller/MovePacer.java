@@ -11,18 +11,21 @@ final class MovePacer {
     static final long MAX_PAUSE_MILLIS = 3_000;
 
     private long version;
-    private long versionSeenAt;
+    private boolean pausing;
+    private long pausedAt;
     private long unverifiedAt;
 
     /** @param allVerified whether all partitions have a verified leader that knows this version of the map */
     boolean mustPause(long mapVersion, boolean allVerified, long now) {
         if (mapVersion != version) {
             version = mapVersion;
-            versionSeenAt = now;
+            // Other maps, such as those of commands, must not prolong a pause.
+            pausedAt = pausing ? pausedAt : now;
             unverifiedAt = now;
         } else if (!allVerified) {
             unverifiedAt = now;
         }
-        return now - unverifiedAt < GAP_MILLIS && now - versionSeenAt < MAX_PAUSE_MILLIS;
+        pausing = now - unverifiedAt < GAP_MILLIS && now - pausedAt < MAX_PAUSE_MILLIS;
+        return pausing;
     }
 }

@@ -47,7 +47,8 @@ final class ControllerFixture {
             LostWorkerDetector availability = new LostWorkerDetector(
                     node.nodeList(), node.scheduler(), new FailureDetectionSettings(2_000, 6_000, REPLACE_AFTER));
             availability.start(maps);
-            MapMaintenance maintenance = new MapMaintenance(discovery, availability, new Planner.Settings(3, 4));
+            MapMaintenance maintenance = new MapMaintenance(
+                    discovery, availability, new Planner.Settings(3, 4), node.scheduler()::nowMillis);
             mapManager = new ClusterMapManager(
                     maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));

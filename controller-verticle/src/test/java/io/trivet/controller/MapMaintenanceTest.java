@@ -2,6 +2,7 @@ package io.trivet.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.planning.Planner;
@@ -19,6 +20,7 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.StoreReport;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -30,8 +32,11 @@ final class MapMaintenanceTest {
     private final ClusterMapTracker maps = new ClusterMapTracker();
     private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 600_000));
-    private final MapMaintenance maintenance =
-            new MapMaintenance(new WorkerDiscovery(localNode.nodeList()), availability, new Planner.Settings(3, 100));
+    private final MapMaintenance maintenance = new MapMaintenance(
+            new WorkerDiscovery(localNode.nodeList()),
+            availability,
+            new Planner.Settings(3, 100),
+            localNode.scheduler()::nowMillis);
 
     MapMaintenanceTest() {
         maps.offer(MembershipSamples.map(3));
@@ -94,6 +99,23 @@ final class MapMaintenanceTest {
         maps.offer(moved.withMapVoters(moved.mapVoters().completeChange()));
         advance(1_000);
         assertEquals(WorkerInfo.State.REMOVED, worker(2).state());
+    }
+
+    @Test
+    void theGapsOfAMoveDelayOnlyThePlanner() {
+        startWorker(2, 2, "w2", 1);
+        advance(10_000);
+        maps.offer(map().withWorker(MembershipSamples.worker(3))
+                .withPartition(0, map().config(0).beginChange(WorkerSet.of(0, 1, 3)), 0));
+        List<ClusterMap.Assignment> moving = map().partitions();
+
+        startWorker(3, 3, "w3", 4);
+        advance(MovePacer.MAX_PAUSE_MILLIS);
+        assertEquals(4, worker(3).incarnation());
+        assertEquals(moving, map().partitions());
+
+        advance(1_000);
+        assertNotEquals(moving, map().partitions());
     }
 
     /** This happens when an operator copies a settings file. */

@@ -17,6 +17,12 @@ final class MovePacerTest {
     }
 
     @Test
+    void otherMapsDoNotProlongAPause() {
+        assertTrue(pacer.mustPause(7, true, 0));
+        assertFalse(pacer.mustPause(8, true, MovePacer.MAX_PAUSE_MILLIS));
+    }
+
+    @Test
     void aPartitionWithoutALeaderDelaysEachMapOnlyForAWhile() {
         assertTrue(pacer.mustPause(7, false, 0));
         assertFalse(pacer.mustPause(7, false, MovePacer.MAX_PAUSE_MILLIS));
