@@ -45,7 +45,7 @@ public final class ConsensusFixtures {
         return new Operation(id, Bytes.utf8(key), action, condition, fingerprint, 9, OperationId.NONE);
     }
 
-    static ClusterMap map(int preferredLeader) {
+    public static ClusterMap map(int preferredLeader) {
         return map(preferredLeader, 1);
     }
 
