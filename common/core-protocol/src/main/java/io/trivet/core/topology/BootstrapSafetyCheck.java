@@ -42,8 +42,9 @@ public final class BootstrapSafetyCheck {
         Optional<String> missing =
                 mapVoters.stream().filter(name -> !discovered.containsKey(name)).findFirst();
         if (missing.isPresent()) {
-            return new Verdict.Wait("Waiting for map voter " + missing.get() + ". Bootstrap needs all of "
-                    + String.join(", ", mapVoters) + ". Start the missing worker, or remove it from MAP_VOTERS.");
+            return new Verdict.Wait("Waiting for map voter " + missing.get()
+                    + ". If this cluster is new, start all workers of MAP_VOTERS: " + String.join(", ", mapVoters)
+                    + ".");
         }
         List<DiscoveredWorker> all = mapVoters.stream().map(discovered::get).toList();
         Set<UUID> identities = new HashSet<>();
