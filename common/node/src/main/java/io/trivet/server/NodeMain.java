@@ -1,5 +1,6 @@
 package io.trivet.server;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.trivet.settings.HttpListenerSettings;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -109,11 +110,20 @@ public final class NodeMain implements Callable<Integer> {
                         "io.netty.maxDirectMemory",
                         Long.toString(Runtime.getRuntime().maxMemory() / 2));
         NodeMain command = new NodeMain();
-        int code = new CommandLine(command).setExpandAtFiles(false).execute(arguments);
+        int code = new CommandLine(command)
+                .setExpandAtFiles(false)
+                .setParameterExceptionHandler(NodeMain::reportWrongUsage)
+                .execute(arguments);
         // After a successful start, the threads of Vert.x keep the process alive.
         if (code != 0 || command.check) {
             System.exit(code);
         }
+    }
+
+    /** Leaves out the help, which would push the reason out of the last lines of a service's log. */
+    private static int reportWrongUsage(ParameterException wrong, String[] arguments) {
+        wrong.getCommandLine().getErr().printf("%s%nSee 'trivet server --help'.%n", wrong.getMessage());
+        return CommandLine.ExitCode.USAGE;
     }
 
     @Override
@@ -203,7 +213,10 @@ public final class NodeMain implements Callable<Integer> {
             throw new ParameterException(command, "Cannot read " + file + " (" + e + ").");
         } catch (DecodeException e) {
             // The parser's message can quote a password.
-            throw new ParameterException(command, file + " is not a valid JSON object.");
+            String place = e.getCause() instanceof JsonProcessingException cause && cause.getLocation() != null
+                    ? " The mistake is in or before line " + cause.getLocation().getLineNr() + "."
+                    : "";
+            throw new ParameterException(command, file + " is not a valid JSON object." + place);
         }
     }
 
