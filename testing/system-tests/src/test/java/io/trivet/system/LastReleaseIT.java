@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LastReleaseIT {
     private static final int VERSION = Release.OWN.highest();
     private static final int CONSUL_PORT_OFFSET = 500;
-private static final int KEY_LOAD_SLOWDOWN = 8;
+    private static final int KEY_LOAD_SLOWDOWN = 8;
 
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
@@ -86,7 +86,7 @@ private static final int KEY_LOAD_SLOWDOWN = 8;
     @Test
     void noRequestFailsAndNothingIsLost() throws IOException {
         previous = Installation.released();
-next.createClassArchive();
+        next.createClassArchive();
         eu = startSite("eu", previous, 1, 3);
         us = startSite("us", previous, 1, 1);
         eu.linkWith(us, "eu");
@@ -153,7 +153,7 @@ next.createClassArchive();
     private void startLoad() {
         view = eu.client().view("shop/").await();
         keyLoad = new UnretriedLoad(loop, addUser(previous, "shop", "--file=" + usersFile()), KEY_LOAD_SLOWDOWN);
-euLoad = new MixedLoad(operator, "home/");
+        euLoad = new MixedLoad(operator, "home/");
         usLoad = new MixedLoad(new UnretriedCalls(loop.vertx(), us.access()), "us/");
         cluster.nodes().forEach(keyLoad::start);
         cluster.nodes().forEach(euLoad::start);

@@ -65,11 +65,11 @@ public record Installation(Path directory) {
     }
 
     /** The first use of the launcher creates its class archive, which is slow under load. */
-public void createClassArchive() {
-new HostShell(Map.of(), TIMEOUT).tryRun(List.of(command(), "local", "--version"));
-}
+    public void createClassArchive() {
+        new HostShell(Map.of(), TIMEOUT).tryRun(List.of(command(), "local", "--version"));
+    }
 
-/** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
+    /** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
     public void restart(LocalTestCluster cluster, String node) {
         ProcessFaults.process(cluster.data().resolve(node)).ifPresent(process -> process.stop(TIMEOUT));
         new LocalCliDriver(launcher(), cluster.data()).run("start", node);

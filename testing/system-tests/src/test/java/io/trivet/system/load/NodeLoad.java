@@ -12,6 +12,6 @@ public interface NodeLoad {
     /** Waits until every client has completed requests that started after this call. */
     void awaitServed();
 
-/** Stands for the few seconds that the guide waits after a node has left, and before it stops. */
-default void awaitHandover() {}
+    /** Waits as the upgrade guide demands after a node has left, and before it stops. */
+    default void awaitHandover() {}
 }

@@ -45,16 +45,16 @@ public final class UnretriedLoad implements NodeLoad {
     private final MeasuredTimes times = new MeasuredTimes();
     private final AtomicInteger connections = new AtomicInteger();
     private final int slowdown;
-private volatile HttpAccess access;
+    private volatile HttpAccess access;
 
     public UnretriedLoad(ClientEventLoop loop, HttpAccess access) {
         this(loop, access, 1);
-}
+    }
 
-/** @param slowdown multiplies the pauses, to leave processor time for other loads */
-public UnretriedLoad(ClientEventLoop loop, HttpAccess access, int slowdown) {
-this.slowdown = slowdown;
-this.loop = loop;
+    /** @param slowdown multiplies the pauses, to leave processor time for other loads */
+    public UnretriedLoad(ClientEventLoop loop, HttpAccess access, int slowdown) {
+        this.slowdown = slowdown;
+        this.loop = loop;
         this.access = access;
     }
 

@@ -1,15 +1,15 @@
 package io.trivet.system.upgrade;
 
-import io.vertx.core.json.JsonObject;
-import io.trivet.system.load.UnretriedLoad;
-import io.trivet.fixture.Waits;
-import io.trivet.client.TrivetClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.client.TrivetClient;
+import io.trivet.fixture.Waits;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.load.NodeLoad;
+import io.trivet.system.load.UnretriedLoad;
 import io.trivet.system.support.RepeatedCalls;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -117,12 +117,12 @@ public final class MixedLoad implements NodeLoad, AutoCloseable {
     }
 
     /** A list needs verified leaders. In 1.0.0, a verification stalls if one of its replicas stops. */
-@Override
-public void awaitHandover() {
-clients.keySet().forEach(node -> calls.expect(200, node, "GET /v1/kv?limit=1&prefix=shared/"));
-}
+    @Override
+    public void awaitHandover() {
+        clients.keySet().forEach(node -> calls.expect(200, node, "GET /v1/kv?limit=1&prefix=shared/"));
+    }
 
-/** The load must be stopped. */
+    /** The load must be stopped. */
     public void assertNothingLost(TrivetClient client) {
         assertWholeTransfers(client);
         assertEquals(transfers.get(), sum(client, "transfers/"));

@@ -1,12 +1,12 @@
 package io.trivet.system.upgrade;
 
-import java.util.Map;
-import io.trivet.system.sites.SiteUnderTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.cluster.NodeUnderTest;
+import io.trivet.system.sites.SiteUnderTest;
 import java.util.List;
+import java.util.Map;
 
 /** The requests that need the finalization. They use a shared prefix, so that their rows reach the other site. */
 public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTest consul) {
@@ -39,9 +39,10 @@ public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTes
 
     public void assertRefused() {
         for (Feature feature : all()) {
-            // Consul's API reports an unavailable cluster with 500.
-            String text = calls.expect(feature.port.equals(consul) ? 500 : 409, feature.port, feature.request)
-                    .text();
+            // Consul's API reports an unavailable cluster with 500. A batch has a status for each operation.
+            int status = feature.port.equals(consul) ? 500 : feature.request.contains("/batch") ? 200 : 409;
+            String text = calls.expect(status, feature.port, feature.request).text();
+            assertTrue(status == 500 || text.contains("\"status\":409"), feature + ": " + text);
             assertTrue(text.contains("Nothing was changed. Run 'trivet upgrade finalize'."), feature + ": " + text);
         }
     }

@@ -53,7 +53,7 @@ public record RollingUpgrade(
                         .filter(response -> response.status() != 204)
                         .map(Object::toString));
         loads.forEach(NodeLoad::awaitHandover);
-return node;
+        return node;
     }
 
     public void refuseFinalization(String olderNode) {

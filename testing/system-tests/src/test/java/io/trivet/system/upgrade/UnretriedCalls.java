@@ -1,16 +1,16 @@
 package io.trivet.system.upgrade;
 
-import java.util.Map;
-import io.vertx.core.http.HttpMethod;
-import io.trivet.fixture.Waits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.load.UnretriedLoad;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.util.Map;
 
 /** Sends each request once, and waits for its response. A request is a line such as {@code GET /v1/kv/plum}. */
 public final class UnretriedCalls {
