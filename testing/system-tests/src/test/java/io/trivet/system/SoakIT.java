@@ -1,23 +1,27 @@
 package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.KeyView;
+import io.trivet.fixture.Waits;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.soak.ResourceUse;
 import io.trivet.system.soak.SiteRound;
+import io.trivet.system.soak.SoakEvidence;
+import io.trivet.system.soak.SoakFailures;
 import io.trivet.system.soak.SoakFaults;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,19 +35,22 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Uses all features at two linked sites for hours, under random faults. After each round, it checks that nothing is
- * lost, deletes the round's keys, and samples what the nodes use. In the end, no sample may keep growing.
+ * Uses all features of three nodes for hours, under random faults and with a linked site of one node. After each round,
+ * it checks that nothing is lost, deletes the round's keys, and samples what the nodes use. In the end, no check may
+ * have failed, and no sample may keep growing.
  */
 @EnabledIfSystemProperty(named = "soak", matches = "\\d+", disabledReason = "-Dsoak=120 runs it for 120 minutes")
 class SoakIT {
-    private static final Path LOGS = Path.of("target", "soak-logs");
+    private static final Path LOGS = Path.of("target", "soak-logs", "%tF-%<tH%<tM%<tS".formatted(LocalDateTime.now()));
     private static final int ROUNDS = Integer.getInteger("rounds", 12);
     private static final int MAX_CUT_MILLIS = 30_000;
-    private static final Duration MAX_EXTENSION = Duration.ofMinutes(3);
+    private static final Duration WRITE_PAUSE = Duration.ofMillis(400);
+    private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(3);
     private static final String HOME = "eu";
 
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
+    private final SoakFailures failures = new SoakFailures(progress, number -> saveEvidence("failure-" + number));
     private final long seed = Long.getLong("seed", System.currentTimeMillis());
     private final SplittableRandom random = new SplittableRandom(seed);
 
@@ -58,101 +65,105 @@ class SoakIT {
     private Path exchange;
 
     @AfterEach
-    void stop() throws IOException {
-        progress.log("Stopping both sites. %s", Objects.toString(faults, ""));
-        for (SiteUnderTest site : Stream.of(eu, us).filter(Objects::nonNull).toList()) {
-            try (site) {
-                site.cluster().saveDiagnostics(LOGS.resolve(site.name()));
-            }
-        }
+    void stop() {
+        sites().forEach(SiteUnderTest::close);
         loop.close();
     }
 
     @Test
     void losesNothingAndStopsGrowing() throws IOException {
-        startSites();
-        faults = new SoakFaults(eu.cluster(), this::disconnectSites, random);
-        Duration length = Duration.ofMinutes(Long.getLong("soak")).dividedBy(ROUNDS);
-        Instant start = Instant.now();
         ResourceUse use = new ResourceUse(LOGS.resolve("heap"));
-        for (int round = 1; round <= ROUNDS; round++) {
-            progress.log("Round %d of %d, seed %d. %s", round, ROUNDS, seed, faults);
-            runRound(round, start.plus(length.multipliedBy(round)));
-            deleteKeys();
-            for (SiteUnderTest site : List.of(eu, us)) {
-                sample(site, use);
-            }
-            progress.log("After each round:%n%s", use);
-        }
+        failures.check("a step that ends the soak", () -> runRounds(use));
         if (ROUNDS < 3) {
             progress.log("WARNING: Leaks were not checked, because that needs three rounds.");
         } else {
-            assertEquals(List.of(), use.growing(), "These figures keep growing.");
+            failures.check("the samples", () -> assertEquals(List.of(), use.growing(), "These figures keep growing."));
         }
+        report(use);
+        failures.assertNone();
         assumeTrue(faults.canCauseAllKinds(), faults::toString);
     }
 
+    private void runRounds(ResourceUse use) throws IOException {
+        startSites();
+        faults = new SoakFaults(eu.cluster(), this::disconnectSites, failures, random);
+        Duration length = Duration.ofMinutes(Long.getLong("soak")).dividedBy(ROUNDS);
+        Instant start = Instant.now();
+        for (int round = 1; round <= ROUNDS; round++) {
+            progress.log("Round %d of %d, seed %d.", round, ROUNDS, seed);
+            runRound(round, start.plus(length.multipliedBy(round)));
+            deleteKeys();
+            for (SiteUnderTest site : sites()) {
+                failures.check("the sample of " + site.name(), () -> sample(site, use));
+            }
+            saveEvidence("round-" + round);
+            report(use);
+        }
+    }
+
+    private List<SiteUnderTest> sites() {
+        return Stream.of(eu, us).filter(Objects::nonNull).toList();
+    }
+
+    private void saveEvidence(String name) {
+        for (SiteUnderTest site : sites()) {
+            SoakEvidence.save(site.cluster(), loop.vertx(), LOGS.resolve(name).resolve(site.name()), progress);
+        }
+    }
+
+    private void report(ResourceUse use) throws IOException {
+        String report = "Seed %d. %s%n%s%n%s%n".formatted(seed, Objects.toString(faults, ""), use, failures);
+        progress.log("%s", report);
+        Files.writeString(LOGS.resolve("report.txt"), report);
+    }
+
     private void startSites() throws IOException {
+        us = new SiteUnderTest("us", exchange, new LocalTestCluster(0, 1));
+        us.start(loop.vertx());
         eu = new SiteUnderTest("eu", exchange, LocalTestCluster.forSoak());
         eu.start(loop.vertx());
-        us = new SiteUnderTest("us", exchange, LocalTestCluster.forSoak());
-        us.start(loop.vertx());
         eu.linkWith(us, HOME);
-        for (SiteUnderTest site : List.of(eu, us)) {
+        for (SiteUnderTest site : sites()) {
             progress.log("%s runs in %s.", site.name(), site.cluster().location());
             views.put(site, site.client().view("").await());
         }
     }
 
     private void runRound(int number, Instant end) throws IOException {
-        List.of(eu, us).forEach(SiteWriter::prepare);
-        try (SiteRound first = new SiteRound(eu, number, LOGS, progress, random);
-                SiteRound second = new SiteRound(us, number, LOGS, progress, random)) {
-            List<SiteRound> rounds = List.of(first, second);
-            try {
-                boolean enough = causeFaults(end, rounds);
-                rounds.forEach(SiteRound::stop);
-                verify(rounds);
-                assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
-            } catch (AssertionError | RuntimeException e) {
-                progress.log("FAILED with seed %d: %s", seed, e.getMessage());
-                first.saveHistory();
-                second.saveHistory();
-                throw e;
+        sites().forEach(SiteWriter::prepare);
+        try (SiteRound round = new SiteRound(eu, number, LOGS.resolve("round-" + number), failures, progress, random)) {
+            List<SiteWriter> writers = sites().stream()
+                    .map(site -> new SiteWriter(site, WRITE_PAUSE))
+                    .toList();
+            faults.runUntil(end, round);
+            if (number == ROUNDS) {
+                faults.runMissingKinds(round);
             }
-        }
-    }
-
-    /** As in {@code ChaosIT}, the faults go on until the banks have checked enough. Returns whether they have. */
-    private boolean causeFaults(Instant end, List<SiteRound> rounds) {
-        Instant start = Instant.now();
-        faults.runUntil(end, rounds);
-        Duration time = Duration.between(start, Instant.now());
-        while (!rounds.stream().allMatch(round -> round.hasCheckedEnough(time))) {
-            if (Instant.now().isAfter(start.plus(time).plus(MAX_EXTENSION))) {
-                return false;
+            round.stop();
+            for (SiteWriter writer : writers) {
+                failures.check("the writes of shared keys", writer::stop);
+                progress.log("%s.", writer);
             }
-            faults.runUntil(Instant.now().plusSeconds(15), rounds);
+            failures.check("the shared keys", () -> verifySharedKeys(writers));
+            sites().forEach(site -> failures.check("the view", () -> awaitCurrentView(site)));
+            round.verify();
         }
-        return true;
     }
 
     private void disconnectSites() {
         progress.log("The links are cut.");
-        eu.cutLinkWith(us, HOME);
-        TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
-        eu.linkWith(us, HOME);
+        try {
+            eu.cutLinkWith(us, HOME);
+            TimedWait.sleep(Duration.ofMillis(random.nextInt(MAX_CUT_MILLIS)));
+        } finally {
+            eu.linkWith(us, HOME);
+        }
     }
 
-    private void verify(List<SiteRound> rounds) {
+    private void verifySharedKeys(List<SiteWriter> writers) {
         catchUp();
         assertEquals(eu.values("shared/"), us.values("shared/"));
-        for (SiteUnderTest site : List.of(eu, us)) {
-            SiteWriter.assertNothingLost(
-                    site, rounds.stream().map(SiteRound::writer).toList());
-            awaitCurrentView(site);
-        }
-        rounds.forEach(SiteRound::verify);
+        sites().forEach(site -> SiteWriter.assertNothingLost(site, writers));
     }
 
     private void catchUp() {
@@ -174,13 +185,16 @@ class SoakIT {
 
     /** Every round starts without keys, so any lasting growth of the databases is waste. */
     private void deleteKeys() {
-        List.of("shared/", "home/")
-                .forEach(prefix -> eu.client().deletePrefix(prefix).await());
-        for (SiteUnderTest site : List.of(eu, us)) {
-            List.of(SiteRound.PREFIX, "bank/")
-                    .forEach(prefix -> site.client().deletePrefix(prefix).await());
+        for (String prefix : List.of("shared/", "home/", SiteRound.PREFIX, "bank/")) {
+            eu.cluster()
+                    .retry(
+                            DELETE_TIMEOUT,
+                            () -> Waits.await(
+                                    "deleting " + prefix,
+                                    DELETE_TIMEOUT,
+                                    eu.client().deletePrefix(prefix)));
         }
-        catchUp();
+        failures.check("the deletion of shared keys", this::catchUp);
     }
 
     private static void sample(SiteUnderTest site, ResourceUse use) throws IOException {

@@ -13,6 +13,9 @@ import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -114,6 +117,16 @@ public final class DatabaseChecker {
         return matches
                 ? Optional.empty()
                 : Optional.of("Partition %d: expected equal rows on %s, found %s".formatted(number, voters, rows));
+    }
+
+    /** Saves the rows of all workers as text. */
+    public void saveRows(Path file) throws IOException {
+        List<String> lines = new ArrayList<>();
+        queryAll(
+                "select to_json(r)::text from rows r",
+                Tuple.tuple(),
+                (worker, row) -> lines.add(worker + " " + row.getString(0)));
+        Files.write(file, lines);
     }
 
     private interface Reader {

@@ -82,7 +82,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
      */
     public LocalTestCluster(int controllers, int workers, List<String> program, boolean clocks, TlsMode defaultTls)
             throws IOException {
-        this(controllers, workers, program, clocks, defaultTls, findBasePort(controllers, MAX_WORKERS, 1), false);
+        this(controllers, workers, program, clocks, defaultTls, findBasePort(controllers, MAX_WORKERS), false);
     }
 
     private LocalTestCluster(
@@ -111,11 +111,11 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /**
      * Returns three nodes with both roles and {@code DATA_DIR}, which support clock jumps and {@link LoopbackCut}.
-     * Start one such cluster before you create the next. Each then has its own blocks of ports for later workers.
+     * Start all other clusters first, so that they cannot take the ports of later workers.
      */
     public static LocalTestCluster forSoak() throws IOException {
         List<String> program = PatchedLauncher.command(List.of(ClockOffset.PATCH, PatchedLauncher.WITHOUT_POSTGRES));
-        int port = findBasePort(0, MAX_SOAK_WORKERS, CONTROLLER_PORT_STEP);
+        int port = findBasePort(0, MAX_SOAK_WORKERS);
         LocalTestCluster cluster = new LocalTestCluster(0, 3, program, true, TlsMode.ALL, port, true);
         JsonObject settings = new JsonObject();
         for (NodeUnderTest node : new LocalWorkers(port, MAX_SOAK_WORKERS).all()) {
@@ -372,9 +372,9 @@ public final class LocalTestCluster implements ClusterUnderTest {
     }
 
     /** Returns a port for the first controller such that all ports derived from it are free. */
-    private static int findBasePort(int controllers, int workers, int multipleOf) {
+    private static int findBasePort(int controllers, int workers) {
         for (int i = 0; i < PORT_ATTEMPTS; i++) {
-            int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT) / multipleOf * multipleOf;
+            int port = ThreadLocalRandom.current().nextInt(MIN_BASE_PORT, MAX_BASE_PORT);
             if (PORT_OFFSETS.stream()
                     .flatMapToInt(offset -> IntStream.range(0, Math.max(1, controllers))
                             .map(each -> port + offset + each * CONTROLLER_PORT_STEP)

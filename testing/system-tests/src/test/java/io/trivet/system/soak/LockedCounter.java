@@ -60,6 +60,7 @@ final class LockedCounter {
 
     /** Stops the clients, checks their counts, and returns a summary. */
     String stopAndVerify() {
+        clients.forEach(RepeatedCalls::close);
         clients.forEach(calls -> calls.stop(Duration.ofMinutes(4)));
         counts.assertExplains(read());
         List<Long> fencingNumbers = List.copyOf(fencingNumbersByCount.values());

@@ -59,6 +59,10 @@ public final class ResourceUse {
         }
     }
 
+    static String threadDump(long processId) {
+        return SHELL.run(JCMD, Long.toString(processId), "Thread.print");
+    }
+
     private static long heapBytes(String histogram) {
         return find("Total +\\d+ +(\\d+)", histogram);
     }
@@ -91,7 +95,7 @@ public final class ResourceUse {
     /** Returns the names of the figures that have not stopped growing. */
     public List<String> growing() {
         return samples.keySet().stream()
-                .filter(figure -> keepsGrowing(samples.get(figure)))
+                .filter(figure -> samples.get(figure).size() >= 3 && keepsGrowing(samples.get(figure)))
                 .toList();
     }
 

@@ -1,28 +1,36 @@
 package io.trivet.system.soak;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trivet.system.chaos.ChaosFault;
 import io.trivet.system.chaos.ChaosFault.Kind;
 import io.trivet.system.chaos.ChaosFaultGenerator;
 import io.trivet.system.chaos.CheckedLoad;
 import io.trivet.system.chaos.LoadPace;
 import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.consul.SessionLoad;
 import io.trivet.system.sites.SiteUnderTest;
-import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The clients of one site during one round of the soak. Each round has new clients, so their records stay small. */
+/** The clients and faults of the main site in one round. Each round has new clients, so their records stay small. */
 public final class SiteRound implements AutoCloseable {
     /** Faults never kill this node, because a restart would hide a leak. */
     public static final String SURVIVOR = "w1";
@@ -38,24 +46,35 @@ public final class SiteRound implements AutoCloseable {
     private final SiteUnderTest site;
     private final SplittableRandom random;
     private final ProgressLog progress;
+    private final SoakFailures failures;
+    private final Path logs;
     private final CheckedLoad load;
     private final ChaosFaultGenerator faults;
     private final LockedCounter locks;
     private final ClientEventLoop sessionLoop = new ClientEventLoop();
     private final SessionLoad sessions;
     private final ShortWatches watches;
-    private final SiteWriter writer;
     private final List<TimedCalls> timedCalls;
-    private volatile Instant latestClockTime = Instant.now();
+    private final Instant start = Instant.now();
+    private volatile Instant latestClockTime = start;
+    private boolean loadIsSound = true;
 
     /** Starts the clients. */
-    public SiteRound(SiteUnderTest site, int round, Path logs, ProgressLog progress, SplittableRandom random)
+    public SiteRound(
+            SiteUnderTest site,
+            int round,
+            Path logs,
+            SoakFailures failures,
+            ProgressLog progress,
+            SplittableRandom random)
             throws IOException {
         this.site = site;
         this.random = random;
         this.progress = progress;
-        CheckedLoad.Options options = new CheckedLoad.Options(
-                PREFIX + round + "/", LoadPace.GENTLE, site.access(), site::security, logs.resolve(site.name()));
+        this.failures = failures;
+        this.logs = logs;
+        CheckedLoad.Options options =
+                new CheckedLoad.Options(PREFIX + round + "/", LoadPace.GENTLE, site.access(), site::security, logs);
         load = new CheckedLoad(site.cluster(), options, progress, random.split());
         faults = load.faults(Optional.of(site.cluster()), random.split());
         load.start();
@@ -63,7 +82,6 @@ public final class SiteRound implements AutoCloseable {
         sessions = new SessionLoad(
                 sessionLoop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(2));
         watches = new ShortWatches(site.client());
-        writer = new SiteWriter(site, Duration.ofMillis(400));
         timedCalls = List.of(
                 TimedCalls.ofTransactions(site.client()),
                 TimedCalls.ofLists(site.client()),
@@ -100,53 +118,89 @@ public final class SiteRound implements AutoCloseable {
     }
 
     private void cause(ChaosFault fault) {
-        progress.log("%s: %s", site.name(), fault.text());
+        progress.log("%tT %s", LocalTime.now(), fault.text());
         if (fault.kind() == Kind.CLOCK_JUMPED) {
             sessions.duringClockJump(fault.action());
             latestClockTime = Instant.now().plus(CLOCK_LEAD);
+        } else if (fault.kind() == Kind.WORKER_REMOVED || fault.kind() == Kind.WORKER_REPLACED) {
+            runAndKeepLog(fault);
         } else {
             fault.action().run();
         }
-        progress.log("%s: finished: %s", site.name(), fault.text());
+        progress.log("%tT finished: %s", LocalTime.now(), fault.text());
     }
 
-    /** Call this between faults. Otherwise the loss of a worker could lose data that has too few replicas. */
-    void awaitSettled() {
-        load.check();
-        load.inspector().awaitSettled();
+    /** The fault deletes the log of its worker, but an open file stays readable. */
+    private void runAndKeepLog(ChaosFault fault) {
+        try (InputStream log = Files.newInputStream(
+                site.cluster().data().resolve(fault.target()).resolve("log"))) {
+            try {
+                fault.action().run();
+            } finally {
+                Files.copy(log, logs.resolve("%s-until-%tH%<tM%<tS.log".formatted(fault.target(), LocalTime.now())));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    public SiteWriter writer() {
-        return writer;
+    /**
+     * Call this between faults. Otherwise the loss of a worker could lose data that has too few replicas. It ends the
+     * soak if the site does not even heal with an operator's help.
+     */
+    void awaitHealed() {
+        loadIsSound = loadIsSound && failures.check("the responses", load::check);
+        if (!failures.check("the healing", load.inspector()::awaitSettled)) {
+            failures.check("the restart of stopped nodes", this::restartStoppedNodes);
+            assertTrue(load.inspector().settlesWithin(REPAIR_TIMEOUT), "The site does not heal, so the soak ends.");
+        }
     }
 
-    /** @param time how long the faults have lasted */
-    public boolean hasCheckedEnough(Duration time) {
-        return load.hasCheckedEnough(time);
+    private void restartStoppedNodes() {
+        LocalTestCluster cluster = site.cluster();
+        List<String> withData = cluster.workersWithData();
+        cluster.start(withData);
+        cluster.workers().stream()
+                .map(NodeUnderTest::name)
+                .filter(worker -> !withData.contains(worker))
+                .forEach(cluster::replace);
     }
 
+    /** Stops the clients, and checks what they have seen. */
     public void stop() {
+        failures.check(
+                "the bank's progress",
+                () -> assertTrue(
+                        load.hasCheckedEnough(Duration.between(start, Instant.now())),
+                        "Too few transfers, reads or backups of the bank succeeded during the faults."));
         // After a write with a fast clock's time, a key may reject correct idempotency keys until that time has come.
         TimedWait.sleep(Duration.between(Instant.now(), latestClockTime));
-        load.stop();
-        progress.log("%s: %s.", site.name(), sessions.stopAndVerify());
-        writer.stop();
-        progress.log("%s; %s; %s.", writer, locks.stopAndVerify(), watches.stopAndVerify());
-        timedCalls.forEach(calls -> progress.log("%s: %s.", site.name(), calls.stopAndVerify()));
+        loadIsSound = loadIsSound && failures.check("the responses", load::stop);
+        if (!loadIsSound) {
+            load.close();
+        }
+        checkAndLog("the sessions", sessions::stopAndVerify);
+        sessions.close();
+        checkAndLog("the locks", locks::stopAndVerify);
+        checkAndLog("the watches", watches::stopAndVerify);
+        timedCalls.forEach(calls -> checkAndLog("the timed calls", calls::stopAndVerify));
     }
 
     /** Both sites must have stopped and caught up. */
     public void verify() {
-        // The sites purge tombstones after a second, so the comparison ignores them.
-        progress.log("%s: %s.", site.name(), load.verify(false));
+        if (loadIsSound) {
+            // The sites purge tombstones after a second, so the comparison ignores them.
+            checkAndLog("the history and the replicas", () -> load.verify(false));
+        }
     }
 
-    public void saveHistory() throws IOException {
-        load.saveHistory();
+    private void checkAndLog(String name, Supplier<String> summary) {
+        failures.check(name, () -> progress.log("%s.", summary.get()));
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
+        load.saveHistory();
         sessions.close();
         sessionLoop.close();
         load.close();

@@ -43,12 +43,18 @@ public final class SoakFaults {
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
     private final Map<Kind, String> impossible = new EnumMap<>(Kind.class);
     private final List<Kind> remaining = new ArrayList<>();
+    private final LocalTestCluster cluster;
+    private final int permanentNodes;
+    private final SoakFailures failures;
     private final Runnable disconnectSites;
     private final SplittableRandom random;
     private int pairs;
 
-    /** @param cluster serves to find out which faults this machine can cause */
-    public SoakFaults(LocalTestCluster cluster, Runnable disconnectSites, SplittableRandom random) {
+    public SoakFaults(
+            LocalTestCluster cluster, Runnable disconnectSites, SoakFailures failures, SplittableRandom random) {
+        this.cluster = cluster;
+        this.permanentNodes = cluster.nodes().size();
+        this.failures = failures;
         this.disconnectSites = disconnectSites;
         this.random = random;
         NodeUnderTest node = cluster.nodes().get(0);
@@ -71,33 +77,44 @@ public final class SoakFaults {
                 .toList();
     }
 
-    /** Goes on beyond the end, in pairs and without breaks, until each kind has happened once in this soak. */
-    public void runUntil(Instant end, List<SiteRound> sites) {
+    /** Causes at least one fault. */
+    public void runUntil(Instant end, SiteRound round) {
         do {
-            if (remaining.isEmpty()) {
-                possibleKinds().forEach(kind -> remaining.add(random.nextInt(remaining.size() + 1), kind));
-            }
-            Kind kind = remaining.remove(0);
-            SiteRound site = sites.get(random.nextInt(sites.size()));
-            cause(kind, site, end);
-            if (kind == Kind.WORKER_ADDED) {
-                // The site plan and the comparison of samples rely on the first three nodes.
-                cause(Kind.WORKER_REMOVED, site, end);
-            }
-        } while (Instant.now().isBefore(end) || !counts.keySet().containsAll(possibleKinds()));
+            causeNext(round, Instant.now().isAfter(end));
+        } while (Instant.now().isBefore(end));
     }
 
-    private void cause(Kind kind, SiteRound site, Instant end) {
-        boolean late = Instant.now().isAfter(end);
-        counts.merge(kind, 1, Integer::sum);
-        if (kind == Kind.SITES_DISCONNECTED) {
-            disconnectSites.run();
-        } else {
-            boolean paired = kind != Kind.DATABASES_KILLED && (late || random.nextBoolean());
-            pairs += site.causeFaults(kind, paired ? takeSecondKind() : Optional.empty()) ? 1 : 0;
+    /** Goes on until each kind has happened once in this soak. */
+    public void runMissingKinds(SiteRound round) {
+        while (!counts.keySet().containsAll(possibleKinds())) {
+            causeNext(round, true);
         }
+    }
+
+    /** @param late whether to save time, with pairs and without breaks */
+    private void causeNext(SiteRound round, boolean late) {
+        if (remaining.isEmpty()) {
+            possibleKinds().forEach(kind -> remaining.add(random.nextInt(remaining.size() + 1), kind));
+        }
+        cause(remaining.remove(0), round, late);
+        if (cluster.nodes().size() > permanentNodes) {
+            // The site plan and the comparison of samples rely on the first three nodes.
+            cause(Kind.WORKER_REMOVED, round, late);
+        }
+    }
+
+    private void cause(Kind kind, SiteRound round, boolean late) {
+        counts.merge(kind, 1, Integer::sum);
+        failures.check("the fault " + kind, () -> {
+            if (kind == Kind.SITES_DISCONNECTED) {
+                disconnectSites.run();
+            } else {
+                boolean paired = kind != Kind.DATABASES_KILLED && (late || random.nextBoolean());
+                pairs += round.causeFaults(kind, paired ? takeSecondKind() : Optional.empty()) ? 1 : 0;
+            }
+        });
         TimedWait.sleep(Duration.ofMillis(late ? 0 : random.nextInt(MAX_CALM_MILLIS)));
-        site.awaitSettled();
+        round.awaitHealed();
     }
 
     private Optional<Kind> takeSecondKind() {
