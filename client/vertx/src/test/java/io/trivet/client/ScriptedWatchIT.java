@@ -311,6 +311,16 @@ class ScriptedWatchIT extends ScriptedClientFixture {
     }
 
     @Test
+    void aViewTakesTheValuesOfANewClusterThatRepeatsEtags() {
+        JsonObject list = JsonObject.of("keys", List.of(entry("a=2").put("etag", "1"), entry("b=1"), entry("c=1")));
+        ScriptedNode node =
+                node(stream(READY), page(null, "a=1", "b=1"), stream(RESET, READY), status(200, list.encode()));
+        view(node, new ViewOptions());
+        send(node, END);
+        expect("a:>1 b:>1 up down a:1>2 c:>1 up");
+    }
+
+    @Test
     void aViewEndsAtItsLimits() {
         ScriptedNode node =
                 node(stream(READY), page(null, "a=1"), value("long"), stream(READY), page("b", "a=1", "b=1"));

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -154,7 +155,7 @@ final class LiveView implements KeyView, WatchLoop.Sink {
     private Future<Void> apply(Map<String, KeyValue> next) {
         List<Update> updates = next.entrySet().stream()
                 .map(entry -> new Update(entry.getKey(), get(entry.getKey()), Optional.ofNullable(entry.getValue())))
-                .filter(update -> !update.before().equals(update.after()))
+                .filter(LiveView::isChange)
                 .toList();
         if (updates.isEmpty() || loop.ended().isComplete()) {
             return Future.succeededFuture();
@@ -176,6 +177,16 @@ final class LiveView implements KeyView, WatchLoop.Sink {
                 changed.compute(update.key(), (key, old) -> update.after().orElse(null)));
         entries = changed;
         return tell(changeListeners, updates);
+    }
+
+    /** Also compares the bytes, because a new cluster at the same address repeats the ETags of the old cluster. */
+    private static boolean isChange(Update update) {
+        return !update.before().equals(update.after())
+                || !Arrays.equals(bytesOf(update.before()), bytesOf(update.after()));
+    }
+
+    private static byte[] bytesOf(Optional<KeyValue> entry) {
+        return entry.filter(KeyValue::hasValue).map(KeyValue::value).orElse(null);
     }
 
     private static long weight(KeyValue entry) {
