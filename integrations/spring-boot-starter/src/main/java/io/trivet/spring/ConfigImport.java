@@ -84,6 +84,11 @@ final class ConfigImport
                         message + " Check trivet.url, or import optional:" + resource + " instead.", failure);
             }
             log.warn(message + " The application gets these properties as soon as Trivet answers.");
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(
+                    "Cannot import " + resource + ". Check trivet.url and the other trivet.* settings. "
+                            + invalid.getMessage(),
+                    invalid);
         }
         return new ConfigData(List.of(source));
     }

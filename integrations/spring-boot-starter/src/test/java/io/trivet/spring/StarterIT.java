@@ -2,6 +2,7 @@ package io.trivet.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.trivet.api.NotDoneException;
@@ -33,6 +34,19 @@ class StarterIT {
                 "--spring.config.import=trivet:config/shop/")) {
             assertEquals(Map.of(), context.getBeansOfType(Trivet.class));
         }
+    }
+
+    @Test
+    void aMalformedUrlNamesItsSetting() {
+        String message = assertThrows(
+                        IllegalArgumentException.class,
+                        () -> SpringApplication.run(
+                                Object.class,
+                                "--spring.main.web-application-type=none",
+                                "--trivet.url=localhost:8000",
+                                "--spring.config.import=trivet:config/"))
+                .getMessage();
+        assertTrue(message.contains("trivet.url"), message);
     }
 
     @Test
