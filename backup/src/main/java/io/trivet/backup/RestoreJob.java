@@ -38,6 +38,9 @@ public final class RestoreJob {
 
     private static final String LOCK_TYPE = "application/vnd.trivet.lock";
 
+    /** Marks a key that ends with its Consul session. A restore must not return it to an earlier holder. */
+    private static final String CONSUL_LOCK_PARAMETER = ";consul-behavior=delete";
+
     private final Vertx vertx;
     private final TrivetClient client;
     private final RestoreOptions options;
@@ -163,7 +166,9 @@ public final class RestoreJob {
 
     /** The keys of ShedLock always expire, so a similar key without an expiry belongs to an application. */
     static Optional<Fate> exclusion(String key, String type, boolean expires, List<String> skip) {
-        if (type.equals(LOCK_TYPE) || expires && key.startsWith(SHEDLOCK_PREFIX)) {
+        if (type.equals(LOCK_TYPE)
+                || type.contains(CONSUL_LOCK_PARAMETER)
+                || expires && key.startsWith(SHEDLOCK_PREFIX)) {
             return Optional.of(Fate.LOCKS);
         }
         return key.startsWith(CONSOLE_PREFIX) || skip.stream().anyMatch(key::startsWith)

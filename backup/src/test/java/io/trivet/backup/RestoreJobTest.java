@@ -17,6 +17,13 @@ class RestoreJobTest {
     }
 
     @Test
+    void leavesOutOnlyTheKeysThatEndWithTheirConsulSession() {
+        String held = "application/octet-stream;consul-session=05c91633-563b-49bb-ba56-e290f9d3ab84";
+        assertEquals(Optional.of(Fate.LOCKS), exclusion("a", false, held + ";consul-behavior=delete;consul-lock=1"));
+        assertEquals(Optional.empty(), exclusion("a", false, held + ";consul-lock=1"));
+    }
+
+    @Test
     void leavesOutTheConsoleAndTheChosenPrefixes() {
         assertEquals(Optional.of(Fate.SKIPPED), exclusion("trivet-console/c1/0/1", true, "text/plain"));
         assertEquals(Optional.of(Fate.SKIPPED), exclusion("tmp/a", false, "text/plain", "x", "tmp/"));
