@@ -7,6 +7,9 @@ import io.trivet.auth.SampleUsers;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.fixture.Waits;
+import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +99,37 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         put("kv/own-k", "v");
         answer(revoked).is(403);
         answer(allowed).hasBody("v");
+    }
+
+    @Test
+    void aQueuedReadGoesOnWithoutItsFirstClient() {
+        restartWith(TestSettings.with(new HttpApiSettings.Capacity(1, 16 << 20, 100)));
+        RawHttpClient first = block("kv/own-k?raw&token=reader", 1);
+        RawHttpClient second = block("kv/own-k?raw", 1);
+        Runnable whileTheQueueIsBusy = () -> {
+            first.close();
+            users = SampleUsers.directory(List.of(SampleUsers.OPERATOR));
+            put("kv/own-k", "v");
+            Waits.awaitThat(() -> server.metric("http.requests.waiting") == 1);
+            // Permissions are checked again only after a second in the queue.
+            Waits.await(server.vertx.timer(1_100));
+        };
+        interrupt(
+                () -> send("GET", "kv/slow?index=2", ""),
+                read -> read.key().equals(Bytes.utf8("slow")),
+                whileTheQueueIsBusy);
+        answer(second).hasBody("v");
+        assertEquals(0, server.metric("http.refused"));
+    }
+
+    @Test
+    void aQueryRetriesAfterAnOverloadUntilItsWaitEnds() {
+        RawHttpClient waiting = block("kv/p/?keys", 1);
+        server.backend.failure = Optional.of(new ProblemException(ProblemType.OVERLOADED, "Overloaded."));
+        put("kv/p/k", "v");
+        get("kv/p/?keys&index=2&wait=1ms").is(500);
+        server.backend.failure = Optional.empty();
+        answer(waiting).hasBody("[\"p/k\"]");
     }
 
     @Test
