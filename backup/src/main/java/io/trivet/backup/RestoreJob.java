@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 
 /**
  * Writes the keys of a backup into a cluster. It verifies the whole file first. A key that already has its value from
@@ -39,7 +40,8 @@ public final class RestoreJob {
     private static final String LOCK_TYPE = "application/vnd.trivet.lock";
 
     /** Marks a key that ends with its Consul session. A restore must not return it to an earlier holder. */
-    private static final String CONSUL_LOCK_PARAMETER = ";consul-behavior=delete";
+    private static final Pattern CONSUL_LOCK_TYPE =
+            Pattern.compile("application/octet-stream.*;consul-session=[0-9a-f-]{36};consul-behavior=delete.*");
 
     private final Vertx vertx;
     private final TrivetClient client;
@@ -167,7 +169,7 @@ public final class RestoreJob {
     /** The keys of ShedLock always expire, so a similar key without an expiry belongs to an application. */
     static Optional<Fate> exclusion(String key, String type, boolean expires, List<String> skip) {
         if (type.equals(LOCK_TYPE)
-                || type.contains(CONSUL_LOCK_PARAMETER)
+                || CONSUL_LOCK_TYPE.matcher(type).matches()
                 || expires && key.startsWith(SHEDLOCK_PREFIX)) {
             return Optional.of(Fate.LOCKS);
         }

@@ -21,6 +21,7 @@ class RestoreJobTest {
         String held = "application/octet-stream;consul-session=05c91633-563b-49bb-ba56-e290f9d3ab84";
         assertEquals(Optional.of(Fate.LOCKS), exclusion("a", false, held + ";consul-behavior=delete;consul-lock=1"));
         assertEquals(Optional.empty(), exclusion("a", false, held + ";consul-lock=1"));
+        assertEquals(Optional.empty(), exclusion("a", false, "text/plain;consul-behavior=delete"));
     }
 
     @Test
