@@ -11,6 +11,7 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -122,7 +123,10 @@ public final class NodeMain implements Callable<Integer> {
 
     /** Leaves out the help, which would push the reason out of the last lines of a service's log. */
     private static int reportWrongUsage(ParameterException wrong, String[] arguments) {
-        wrong.getCommandLine().getErr().printf("%s%nSee 'trivet server --help'.%n", wrong.getMessage());
+        PrintWriter errors = wrong.getCommandLine().getErr();
+        errors.println(wrong.getMessage());
+        CommandLine.UnmatchedArgumentException.printSuggestions(wrong, errors);
+        errors.println("See 'trivet server --help'.");
         return CommandLine.ExitCode.USAGE;
     }
 

@@ -43,8 +43,8 @@ public final class BootstrapSafetyCheck {
                 mapVoters.stream().filter(name -> !discovered.containsKey(name)).findFirst();
         if (missing.isPresent()) {
             return new Verdict.Wait("Waiting for map voter " + missing.get()
-                    + ". If this cluster is new, start all workers of MAP_VOTERS: " + String.join(", ", mapVoters)
-                    + ".");
+                    + ". Start that worker. If this cluster is new, also check the names in MAP_VOTERS: "
+                    + String.join(", ", mapVoters) + ".");
         }
         List<DiscoveredWorker> all = mapVoters.stream().map(discovered::get).toList();
         Set<UUID> identities = new HashSet<>();
