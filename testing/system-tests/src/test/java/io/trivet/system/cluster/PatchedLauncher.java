@@ -13,7 +13,7 @@ import java.util.Map;
 /** Runs local clusters with changed sources, so that the product needs no test hooks. */
 public final class PatchedLauncher {
     /** Keeps the launcher from running PostgreSQL, so that the workers can have {@code DATA_DIR}. */
-    static final SourcePatch WITHOUT_POSTGRES = SourcePatch.in("LocalCluster")
+    public static final SourcePatch WITHOUT_POSTGRES = SourcePatch.in("LocalCluster")
             .remove("postgresByWorker.put(node.name(), PostgresProcess.of(directory, node, postgresSettings));");
 
     private static final Path JAR = TestRun.INSTALLATION.resolve("lib/trivet.jar");
