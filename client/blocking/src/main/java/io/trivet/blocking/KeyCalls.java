@@ -31,7 +31,7 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
     }
 
     PendingCall<Map<String, KeyValue>> getAll(Collection<String> keys) {
-        return runtime.start("get-all", "", client -> client.getAll(keys));
+        return runtime.start("get-all", String.join("', '", keys), client -> client.getAll(keys));
     }
 
     PendingCall<WriteResult> put(String key, String value, WriteOptions options) {

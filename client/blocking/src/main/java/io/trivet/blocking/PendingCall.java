@@ -9,6 +9,8 @@ import java.util.concurrent.ExecutionException;
 
 /** A call in progress. Its result goes to a waiting thread or into a {@link CompletableFuture}. */
 final class PendingCall<T> {
+    private static final int MAX_SUBJECT_CHARS = 200;
+
     private final BlockingRuntime runtime;
     private final String operation;
     private final String subject;
@@ -82,8 +84,9 @@ final class PendingCall<T> {
 
     /** Creates a new exception, so that it has the present thread's stack. */
     private RuntimeException describe(Throwable failure) {
+        String shown = subject.length() > MAX_SUBJECT_CHARS ? subject.substring(0, MAX_SUBJECT_CHARS) + "..." : subject;
         String message =
-                "Trivet " + operation + (subject.isEmpty() ? "" : " '" + subject + "'") + ": " + failure.getMessage();
+                "Trivet " + operation + (shown.isEmpty() ? "" : " '" + shown + "'") + ": " + failure.getMessage();
         return failure instanceof TrivetException known
                 ? known.withMessage(message)
                 : new IllegalStateException(message, failure);

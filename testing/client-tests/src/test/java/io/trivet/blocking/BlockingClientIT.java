@@ -212,6 +212,15 @@ class BlockingClientIT {
     }
 
     @Test
+    void anExceptionNamesOnlyTheStartOfALongKey() {
+        String key = "plum".repeat(500);
+        String message = assertThrows(NotDoneException.class, () -> trivet.getAll(List.of(key)))
+                .getMessage();
+
+        assertTrue(message.contains("'plumplum") && !message.contains(key), message);
+    }
+
+    @Test
     void blockedListenersDelayNoOtherCall() throws InterruptedException {
         CountDownLatch allBlocked = new CountDownLatch(4);
         CompletableFuture<Void> end = new CompletableFuture<>();

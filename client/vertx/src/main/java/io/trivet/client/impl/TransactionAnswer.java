@@ -60,6 +60,13 @@ final class TransactionAnswer implements TransactionResult {
         return replayed && !result.containsKey("status") ? null : decoder.apply(result);
     }
 
+    /** Leaves out the values, which may be large or secret. */
+    @Override
+    public String toString() {
+        return "TransactionResult[replayed=%s, reads=%s, writes=%s, deletions=%s]"
+                .formatted(replayed, reads.keySet(), writes, deletions);
+    }
+
     @Override
     public boolean replayed() {
         return replayed;
