@@ -85,7 +85,7 @@ public final class WorkerDatabase {
     private static void warn(List<String> unsafeSettings) {
         if (!unsafeSettings.isEmpty()) {
             LOG.warn(
-                    "PostgreSQL CAN LOSE COMMITTED DATA: {}. Continuing because POSTGRES_ALLOW_DATA_LOSS is set.",
+                    "PostgreSQL CAN LOSE COMMITTED DATA: {}. Continuing because of --dev or POSTGRES_ALLOW_DATA_LOSS.",
                     String.join(", ", unsafeSettings));
         }
     }
