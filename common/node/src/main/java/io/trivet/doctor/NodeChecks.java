@@ -67,7 +67,8 @@ record NodeChecks(Examination found) {
             String recover = " If it is gone for good, follow docs/how-to/recover.md.";
             return new Finding(PROBLEM, what, "Its replicas are missing, and a quorum may need them.", look + recover);
         }
-        String fix = look + " If it is gone for good, run \"trivet remove " + name + "\".";
+        String fix = look + " If it is gone for good, replace it. Or run \"trivet remove " + name
+                + "\", if REPLICAS workers remain.";
         return holdsReplicas(node)
                 ? new Finding(PROBLEM, what, "Its replicas are missing, so fewer further failures are tolerated.", fix)
                 : new Finding(WARNING, what, "It holds no replicas, but the cluster lacks its capacity.", fix);

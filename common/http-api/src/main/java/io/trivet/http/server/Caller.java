@@ -161,7 +161,7 @@ public final class Caller {
             throw new ProblemException(
                     ProblemType.KEY_NOT_ALLOWED,
                     "The user '" + user().name() + "' may not " + describe(check)
-                            + ". Nothing was changed. GET /v1/whoami shows the prefixes that you may use.");
+                            + ". Nothing was changed. GET /v1/whoami on HTTP_PORT shows your prefixes.");
         }
     }
 
