@@ -34,7 +34,8 @@ record WorkerMemory(Optional<Long> total, long heap, long direct, boolean ownPos
         long heap = Runtime.getRuntime().maxMemory();
         WorkerMemory memory = new WorkerMemory(total, heap, directLimit().orElse(heap), ownPostgres);
         if (setting.isPresent() && memory.unassigned(setting.get()) < MIN_CACHE_BYTES) {
-            throw new InvalidSettingsException(List.of("MEMORY is too small. Raise it, or lower the heap with -Xmx."));
+            throw new InvalidSettingsException(List.of(
+                    "MEMORY is too small. Raise it, to at least 768MiB with DATA_DIR. Or lower the heap with -Xmx."));
         }
         return memory;
     }
