@@ -63,7 +63,7 @@ final class ConfigImport
             return ConfigData.EMPTY;
         }
         PrefixPropertySource source = new PrefixPropertySource(resource.prefix);
-        try (Trivet trivet = resource.properties.toBuilder().build()) {
+        try (Trivet trivet = resource.properties.connect(builder -> {})) {
             Iterable<KeyValue> entries = preferSnapshot(
                     log,
                     true,
@@ -80,15 +80,10 @@ final class ConfigImport
             String message =
                     "Cannot import " + resource + " from " + resource.properties.url() + ". " + failure.getMessage();
             if (!resource.optional) {
-                throw new IllegalStateException(
-                        message + " Check trivet.url, or import optional:" + resource + " instead.", failure);
+                throw new StartFailure(
+                        message, "Check trivet.url, or import optional:" + resource + " instead.", failure);
             }
             log.warn(message + " The application gets these properties as soon as Trivet answers.");
-        } catch (IllegalArgumentException invalid) {
-            throw new IllegalArgumentException(
-                    "Cannot import " + resource + ". Check trivet.url and the other trivet.* settings. "
-                            + invalid.getMessage(),
-                    invalid);
         }
         return new ConfigData(List.of(source));
     }

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.trivet.blocking.CallObserver;
 import io.trivet.blocking.JsonCodec;
 import io.trivet.blocking.Trivet;
-import io.trivet.blocking.TrivetBuilder;
 import io.trivet.shedlock.TrivetLockProvider;
 import java.util.List;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -35,12 +34,11 @@ public final class TrivetAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Trivet trivet(TrivetProperties properties, ObjectProvider<JsonCodec> json, ObjectProvider<CallObserver> observers) {
-        TrivetBuilder builder = properties.toBuilder();
-        json.ifAvailable(builder::json);
         List<CallObserver> all = observers.orderedStream().toList();
-        return builder.observer(
-                        (operation, outcome, time) -> all.forEach(each -> each.onCall(operation, outcome, time)))
-                .build();
+        return properties.connect(builder -> {
+            json.ifAvailable(builder::json);
+            builder.observer((operation, outcome, time) -> all.forEach(each -> each.onCall(operation, outcome, time)));
+        });
     }
 
     @Bean

@@ -5,6 +5,7 @@ import io.trivet.blocking.TrivetBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -42,6 +43,17 @@ public record TrivetProperties(
                 .loadBalancer(loadBalancer)
                 .caPath(cacert)
                 .clientCertificate(cert, key);
+    }
+
+    /** The client's own errors name its options, which a Spring application does not know. */
+    Trivet connect(Consumer<TrivetBuilder> furtherOptions) {
+        try {
+            TrivetBuilder builder = toBuilder();
+            furtherOptions.accept(builder);
+            return builder.build();
+        } catch (IllegalArgumentException invalid) {
+            throw new StartFailure(invalid.getMessage(), "Check trivet.url and the other trivet.* settings.", invalid);
+        }
     }
 
     /** Leaves out the token. */

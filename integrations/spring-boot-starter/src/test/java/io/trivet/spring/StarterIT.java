@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Needs the finished jar of the blocking client, so it runs after the packaging. */
@@ -38,15 +39,25 @@ class StarterIT {
 
     @Test
     void aMalformedUrlNamesItsSetting() {
-        String message = assertThrows(
-                        IllegalArgumentException.class,
-                        () -> SpringApplication.run(
-                                Object.class,
-                                "--spring.main.web-application-type=none",
-                                "--trivet.url=localhost:8000",
-                                "--spring.config.import=trivet:config/"))
-                .getMessage();
-        assertTrue(message.contains("trivet.url"), message);
+        assertAdvises("trivet.url", "--trivet.url=localhost:8000");
+        assertAdvises("trivet.url", "--trivet.url=localhost:8000", "--spring.config.import=trivet:config/");
+    }
+
+    @Test
+    void aFailedImportSaysHowToStartWithoutIt() {
+        assertAdvises(
+                "optional:trivet:config/",
+                "--trivet.url=http://127.0.0.1:1",
+                "--trivet.timeout=200ms",
+                "--spring.config.import=trivet:config/");
+    }
+
+    private static void assertAdvises(String text, String... arguments) {
+        SpringApplication application = new SpringApplication(TrivetAutoConfiguration.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        Throwable failure = assertThrows(RuntimeException.class, () -> application.run(arguments));
+        String advice = new StartFailure.Analyzer().analyze(failure).getAction();
+        assertTrue(advice.contains(text), advice);
     }
 
     @Test
