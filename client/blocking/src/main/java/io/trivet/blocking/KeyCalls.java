@@ -39,6 +39,7 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
     }
 
     PendingCall<WriteResult> put(String key, byte[] value, WriteOptions options) {
+        Objects.requireNonNull(value, "value");
         return runtime.start("put", key, client -> client.put(key, Buffer.buffer(value), options));
     }
 

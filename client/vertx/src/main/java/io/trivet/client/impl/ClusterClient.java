@@ -34,6 +34,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -108,6 +109,7 @@ public final class ClusterClient implements TrivetClient {
 
     @Override
     public Future<WriteResult> put(String key, String value, WriteOptions options) {
+        Objects.requireNonNull(value, "value");
         return call("put", KeyRequests.put(key, Buffer.buffer(value), "text/plain", options), options.getTimeout());
     }
 
