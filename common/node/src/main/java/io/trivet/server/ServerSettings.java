@@ -50,7 +50,7 @@ public record ServerSettings(
                     + " `default` means that the node has no zone.");
     private static final Setting<Duration> STOP_TIMEOUT = Setting.of(
             "STOP_TIMEOUT",
-            SettingType.DURATION.where(time -> time.toMillis() <= 90_000, "a duration of at most 90s"),
+            SettingType.DURATION.where(time -> time.toMillis() <= 90_000, "a duration with a unit, from 0s to 90s"),
             "30s",
             "If a quorum needs a worker, `trivet server` delays its stop for at most this long. With `0s`, it only"
                     + " hands over its partitions.");
