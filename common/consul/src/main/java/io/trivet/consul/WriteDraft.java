@@ -94,7 +94,7 @@ final class WriteDraft {
         });
     }
 
-    private static Bytes delayKey(Bytes key) {
+    static Bytes delayKey(Bytes key) {
         return ClusterAccess.recordKey("delays/" + UUID.nameUUIDFromBytes(key.array()));
     }
 

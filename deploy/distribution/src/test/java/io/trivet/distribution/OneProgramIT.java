@@ -88,6 +88,7 @@ class OneProgramIT {
         try (OwnPostgres stopped = OwnPostgres.lock(dataDir)) {
             assertTrue(cluster.contains(stopped.clusterId().orElseThrow()), cluster);
         }
+        assertTrue(Files.exists(dataDir.resolve("postgres/cluster-id")));
 
         Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
         assertExits(2, "PostgreSQL 13, which is not installed", start(0, dataDir.toString(), "--check"));

@@ -93,7 +93,13 @@ class CliKeysIT {
                 .exits(0);
         trivet("txn put from/a grün\n put from/brief 1 ttl 1h put to/a 1 put to/c 2 put to/brief 3 ttl 1h")
                 .exits(0);
-        String export = trivet("export from/").out();
+        String export = """
+                [
+                {"key":"a","type":"text/plain","text":"grün\\n"},
+                {"key":"b","type":"image/png","base64":"//4="}
+                ]
+                """;
+        assertEquals(export, trivet("export from/").out());
         assertEquals("""
                 - {"key":"a","type":"text/plain","text":"1"}
                 + {"key":"a","type":"text/plain","text":"grün\\n"}
