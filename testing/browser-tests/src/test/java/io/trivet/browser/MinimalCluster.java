@@ -38,11 +38,13 @@ final class MinimalCluster implements AutoCloseable {
     /** Starts one node with both roles and three event loops, and without the settings of a demonstration. */
     MinimalCluster() throws IOException {
         directory = Files.createTempDirectory("trivet-smallest");
-        run(cluster.worker(postgres.access())
-                .mergeIn(cluster.controller())
-                .put("NAME", "w1")
-                .put("STORAGE_THREADS", 2)
-                .put("POSTGRES_DISK", directory.toString()));
+        run(
+                cluster.worker(postgres.access())
+                        .mergeIn(cluster.controller())
+                        .put("NAME", "w1")
+                        .put("STORAGE_THREADS", 2)
+                        .put("POSTGRES_DISK", directory.toString()),
+                "--event-loops=4");
     }
 
     String url() {
@@ -53,14 +55,14 @@ final class MinimalCluster implements AutoCloseable {
         return "http://127.0.0.1:" + cluster.httpPort(1);
     }
 
-    private void run(JsonObject settings, String... role) throws IOException {
+    private void run(JsonObject settings, String... arguments) throws IOException {
         Path file = Files.writeString(directory.resolve(settings.getString("NAME") + ".json"), settings.encode());
         ProcessBuilder builder = new ProcessBuilder(
                         TestRun.INSTALLATION.resolve("bin/trivet").toString(), "server", "--config=" + file)
                 .redirectErrorStream(true)
                 .redirectOutput(
                         file.resolveSibling(settings.getString("NAME") + ".log").toFile());
-        builder.command().addAll(2, List.of(role));
+        builder.command().addAll(2, List.of(arguments));
         builder.environment().put("JAVA_OPTS", "-Xmx192m");
         builder.environment().keySet().removeIf(name -> name.startsWith("TRIVET_"));
         processes.add(builder.start());

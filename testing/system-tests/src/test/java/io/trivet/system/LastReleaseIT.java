@@ -192,7 +192,7 @@ class LastReleaseIT {
                 () -> view.asMap().values().stream()
                         .collect(Collectors.toMap(KeyValue::key, entry -> (int) entry.version())));
         usLoad.awaitServed();
-        catchUp();
+        eu.catchUpBothWays(us);
         progress.log("The keys, the held lock, the view and the links are intact.");
     }
 
@@ -239,7 +239,7 @@ class LastReleaseIT {
     }
 
     private void assertNothingLost() {
-        catchUp();
+        eu.catchUpBothWays(us);
         Map<String, String> values = eu.values("shop/");
         keyLoad.writesByKey()
                 .forEach((key, writes) -> assertEquals(UnretriedLoad.VALUE_PREFIX + writes, values.get(key), key));
@@ -261,19 +261,14 @@ class LastReleaseIT {
         eu.client().put("shared/plum", "ripe").await();
         us.client().put("shared/plum", "sweet").await();
         eu.linkWith(us, "us");
-        catchUp();
+        eu.catchUpBothWays(us);
         eu.client().touch("shared/plum", Duration.ofDays(1)).await();
         assertTrue(us.client().put("home/plum", "us").await().fencingNumber() > fencingNumber);
-        catchUp();
+        eu.catchUpBothWays(us);
         KeyValue touched = us.client().get("shared/plum").await().orElseThrow();
         assertEquals(1, touched.conflicts().orElseThrow());
         assertTrue(touched.expiresAt().isPresent());
         assertEquals(us.values("home/"), eu.values("home/"));
         progress.log("The home has moved to the last release.");
-    }
-
-    private void catchUp() {
-        us.catchUpWith(eu);
-        eu.catchUpWith(us);
     }
 }

@@ -82,8 +82,7 @@ class LinkedSitesIT {
         restoreTheHome();
 
         writers.forEach(SiteWriter::stop);
-        us.catchUpWith(eu);
-        eu.catchUpWith(us);
+        eu.catchUpBothWays(us);
         Map<String, String> expected = eu.values("");
         assertNull(expected.put("private", "only in us"));
         assertEquals(expected, us.values(""));
@@ -99,8 +98,7 @@ class LinkedSitesIT {
 
     private void link() {
         eu.linkWith(us, home);
-        us.catchUpWith(eu);
-        eu.catchUpWith(us);
+        eu.catchUpBothWays(us);
         progress.log("The sites are linked, with the home %s.", home);
     }
 

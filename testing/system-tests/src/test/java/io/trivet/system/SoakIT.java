@@ -161,14 +161,9 @@ class SoakIT {
     }
 
     private void verifySharedKeys(List<SiteWriter> writers) {
-        catchUp();
+        eu.catchUpBothWays(us);
         assertEquals(eu.values("shared/"), us.values("shared/"));
         sites().forEach(site -> SiteWriter.assertNothingLost(site, writers));
-    }
-
-    private void catchUp() {
-        eu.catchUpWith(us);
-        us.catchUpWith(eu);
     }
 
     private void awaitCurrentView(SiteUnderTest site) {
@@ -194,7 +189,7 @@ class SoakIT {
                                     DELETE_TIMEOUT,
                                     eu.client().deletePrefix(prefix)));
         }
-        failures.check("the deletion of shared keys", this::catchUp);
+        failures.check("the deletion of shared keys", () -> eu.catchUpBothWays(us));
     }
 
     private static void sample(SiteUnderTest site, ResourceUse use) throws IOException {

@@ -118,6 +118,11 @@ public final class SiteUnderTest implements AutoCloseable {
         client.get("shared/any", inSession).await();
     }
 
+    public void catchUpBothWays(SiteUnderTest other) {
+        other.catchUpWith(this);
+        catchUpWith(other);
+    }
+
     /** Runs a script in which {@code trivet} talks to this site. */
     public ShellRun run(String script) throws IOException {
         return new ShellRun(

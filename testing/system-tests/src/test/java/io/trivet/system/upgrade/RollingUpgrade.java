@@ -52,7 +52,9 @@ public record RollingUpgrade(
                 () -> Optional.of(operator.send(node, "POST /v1/leave"))
                         .filter(response -> response.status() != 204)
                         .map(Object::toString));
-        loads.forEach(NodeLoad::awaitHandover);
+        if (operator.expect(200, node, "GET /v1/cluster").text().contains("\"1.0.0\"")) {
+            loads.forEach(NodeLoad::awaitHandover);
+        }
         return node;
     }
 
