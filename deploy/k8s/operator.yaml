@@ -606,7 +606,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.1.0-SNAPSHOT"
+          image: "trivet:1.1.0"
           imagePullPolicy: IfNotPresent
           args:
             - operator

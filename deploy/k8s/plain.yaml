@@ -197,7 +197,7 @@ spec:
               optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.1.0-SNAPSHOT"
+        image: "trivet:1.1.0"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:
