@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "ddd35ebb-7842-3145-addf-ba96c0b8f432"
+        trivet.io/spec-hash: "642fa675-bada-339c-b919-eda608b69e48"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
