@@ -16,7 +16,6 @@ import org.springframework.boot.context.config.ConfigDataLocationResolverContext
 import org.springframework.boot.context.config.ConfigDataResource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.DeferredLogFactory;
-import org.springframework.util.Assert;
 
 /**
  * Loads {@code spring.config.import=trivet:config/shop/} at the start. {@link ConfigRefresher} then keeps it current.
@@ -43,8 +42,8 @@ final class ConfigImport
     public List<PrefixResource> resolve(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
         String prefix = location.getNonPrefixedValue(SCHEME);
         if (!prefix.endsWith("/")) {
-            throw new IllegalArgumentException(
-                    "The import '" + location + "' must end with a slash, as in trivet:config/shop/.");
+            throw new StartFailure(
+                    "The import '" + location + "' lacks its final slash.", "Add it, as in trivet:config/shop/.", null);
         }
         Binder binder = context.getBinder();
         // Spring demands a resource even if Trivet is disabled. The rule is that of @ConditionalOnProperty.
@@ -72,7 +71,9 @@ final class ConfigImport
                                     .entries()
                             : trivet.list(resource.prefix));
             source = source.next(entries, malformed -> {
-                Assert.state(resource.optional, malformed);
+                if (!resource.optional) {
+                    throw new StartFailure(malformed, "To start without it, import optional:" + resource + ".", null);
+                }
                 log.error(malformed);
             });
             log.info("Imported " + source.getSource().size() + " properties from " + resource + ".");

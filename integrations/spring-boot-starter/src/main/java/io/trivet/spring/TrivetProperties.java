@@ -2,6 +2,7 @@ package io.trivet.spring;
 
 import io.trivet.blocking.Trivet;
 import io.trivet.blocking.TrivetBuilder;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,8 +52,8 @@ public record TrivetProperties(
             TrivetBuilder builder = toBuilder();
             furtherOptions.accept(builder);
             return builder.build();
-        } catch (IllegalArgumentException invalid) {
-            throw new StartFailure(invalid.getMessage(), "Check trivet.url and the other trivet.* settings.", invalid);
+        } catch (IllegalArgumentException | UncheckedIOException invalid) {
+            throw new StartFailure(invalid.getMessage(), "Check the trivet.* settings, such as trivet.url.", invalid);
         }
     }
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.io.support.SpringFactoriesLoader;
 
 /** Needs the finished jar of the blocking client, so it runs after the packaging. */
 class StarterIT {
@@ -38,7 +40,9 @@ class StarterIT {
     }
 
     @Test
-    void aMalformedUrlNamesItsSetting() {
+    void aWrongSettingEndsTheStartWithAdvice() {
+        assertAdvises("trivet.* settings", "--trivet.token=file:no-such-file");
+        assertAdvises("trivet:config/shop/", "--spring.config.import=trivet:config");
         assertAdvises("trivet.url", "--trivet.url=localhost:8000");
         assertAdvises("trivet.url", "--trivet.url=localhost:8000", "--spring.config.import=trivet:config/");
     }
@@ -56,7 +60,15 @@ class StarterIT {
         SpringApplication application = new SpringApplication(TrivetAutoConfiguration.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         Throwable failure = assertThrows(RuntimeException.class, () -> application.run(arguments));
-        String advice = new StartFailure.Analyzer().analyze(failure).getAction();
+        // Some of Spring's own analyzers cannot be created without an application.
+        List<FailureAnalyzer> analyzers = SpringFactoriesLoader.forDefaultResourceLocation()
+                .load(FailureAnalyzer.class, (type, name, cause) -> {});
+        String advice = analyzers.stream()
+                .filter(StartFailure.Analyzer.class::isInstance)
+                .findFirst()
+                .orElseThrow()
+                .analyze(failure)
+                .getAction();
         assertTrue(advice.contains(text), advice);
     }
 
