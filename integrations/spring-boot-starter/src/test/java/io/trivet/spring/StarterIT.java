@@ -103,7 +103,8 @@ class StarterIT {
                 Object.class,
                 "--spring.main.web-application-type=none",
                 "--trivet.url=http://127.0.0.1:" + node.getAddress().getPort(),
-                "--trivet.timeout=3s",
+                // The client retries a 503 until its timeout.
+                "--trivet.timeout=" + (status == 503 ? "3s" : "30s"),
                 "--spring.config.import=trivet:config/")) {
             assertEquals("red", context.getEnvironment().getProperty("colour"));
             assertEquals(
