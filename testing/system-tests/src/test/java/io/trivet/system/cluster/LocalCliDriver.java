@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs deploy/local commands as a user would.
@@ -80,12 +82,15 @@ public record LocalCliDriver(List<String> program, Path data) {
     }
 
     void retry(Duration limit, Runnable command) {
+        Set<String> refusals = new LinkedHashSet<>();
         TimedWait.until("retrying a command", limit, () -> {
             try {
                 command.run();
                 return Optional.empty();
             } catch (AssertionError refused) {
-                return Optional.of(String.valueOf(refused.getMessage()));
+                // The first refusal may explain the later ones.
+                refusals.add(String.valueOf(refused.getMessage()));
+                return Optional.of(String.join("\n", refusals));
             }
         });
     }

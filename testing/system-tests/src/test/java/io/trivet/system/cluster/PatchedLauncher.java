@@ -14,7 +14,12 @@ import java.util.Map;
 public final class PatchedLauncher {
     /** Keeps the launcher from running PostgreSQL, so that the workers can have {@code DATA_DIR}. */
     public static final SourcePatch WITHOUT_POSTGRES = SourcePatch.in("LocalCluster")
-            .remove("postgresByWorker.put(node.name(), PostgresProcess.of(directory, node, postgresSettings));");
+            .remove("postgresByWorker.put(node.name(), PostgresProcess.of(directory, node, postgresSettings));")
+            // A removed worker exits before its PostgreSQL does, whose files would then vanish during their deletion.
+            .insertAfter("process(name).stop();", """
+                    io.trivet.postgres.PostgresServer.in(
+                            io.trivet.postgres.OwnPostgres.home(directory.resolve(name.replace("w", "pg")))).stop();
+                    """);
 
     private static final Path JAR = TestRun.INSTALLATION.resolve("lib/trivet.jar");
     private static final Path PATCHED_CLASSES = Path.of("target/patches");
