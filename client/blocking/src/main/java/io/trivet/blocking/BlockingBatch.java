@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,7 @@ public final class BlockingBatch {
 
     /** Adds a write of bytes. The options {@code timeout} and {@code acksAll} are not allowed. */
     public CompletableFuture<WriteResult> put(String key, byte[] value, WriteOptions options) {
+        Objects.requireNonNull(value, "value");
         return add(key, batch.put(key, Buffer.buffer(value), options));
     }
 

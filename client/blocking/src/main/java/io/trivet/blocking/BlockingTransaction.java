@@ -5,6 +5,7 @@ import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Transaction;
 import io.vertx.core.buffer.Buffer;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -88,6 +89,7 @@ public final class BlockingTransaction {
 
     /** Adds a write of bytes with the options {@code ttl} and {@code contentType}. */
     public BlockingTransaction put(String key, byte[] value, WriteOptions options) {
+        Objects.requireNonNull(value, "value");
         transaction.put(key, Buffer.buffer(value), options);
         return this;
     }

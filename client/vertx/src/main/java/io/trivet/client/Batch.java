@@ -9,6 +9,7 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,7 @@ public interface Batch {
 
     /** Adds a write of text. */
     default Future<WriteResult> put(String key, String value) {
+        Objects.requireNonNull(value, "value");
         return put(key, Buffer.buffer(value), new WriteOptions().setContentType("text/plain"));
     }
 

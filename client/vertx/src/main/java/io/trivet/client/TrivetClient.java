@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -106,6 +107,7 @@ public interface TrivetClient {
      * @param lease from 1 s to one day; the key disappears within this time after a crash
      */
     default Future<Lease> putOwned(String key, String value, Duration lease) {
+        Objects.requireNonNull(value, "value");
         return putOwned(key, Buffer.buffer(value), "text/plain", lease);
     }
 

@@ -75,6 +75,7 @@ final class TransactionBuilder implements Transaction {
 
     @Override
     public Transaction put(String key, String value, WriteOptions options) {
+        Objects.requireNonNull(value, "value");
         String type = Objects.requireNonNullElse(options.getContentType(), "text/plain");
         return put(key, Buffer.buffer(value), new WriteOptions(options).setContentType(type));
     }
