@@ -1,6 +1,7 @@
 package io.trivet.postgres;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -18,6 +19,8 @@ public final class FileTrees {
         List<Path> deepestFirst;
         try (Stream<Path> all = Files.walk(root)) {
             deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
         }
         for (Path path : deepestFirst) {
             Files.deleteIfExists(path);

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -132,12 +131,13 @@ public record ClusterDirectory(Path path) {
 
     /** Deletes all files of a worker and of its PostgreSQL server. Both must be stopped. */
     void deleteWorker(NodeSpec worker) {
-        for (Path directory : List.of(resolve(worker.name()), resolve(worker.postgresName()))) {
-            try {
-                FileTrees.delete(directory);
-            } catch (IOException e) {
-                throw new UserError("Cannot delete all files in " + directory + " (" + e + ").");
-            }
+        Path node = resolve(worker.name());
+        Path database = resolve(worker.postgresName());
+        try {
+            FileTrees.delete(node);
+            FileTrees.delete(database);
+        } catch (IOException e) {
+            throw new UserError("Cannot delete " + node + " and " + database + " (" + e + "). Delete them yourself.");
         }
     }
 

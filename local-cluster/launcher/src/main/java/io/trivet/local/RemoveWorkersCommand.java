@@ -127,6 +127,7 @@ final class RemoveWorkersCommand extends LocalCommand {
         ClusterSpec before = directory.readSpec();
         ClusterSpec after = before.with(before.workers().without(worker.number()));
         context.cluster(before).stopWorker(worker.name());
+        // Forget the worker first, so that nothing starts a half-deleted database.
         directory.writeSpec(after);
         directory.deleteWorker(worker);
     }
