@@ -1,7 +1,6 @@
 package io.trivet.spring;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -26,7 +25,7 @@ final class TokenFile implements Supplier<String> {
             last = token;
         } catch (IOException failure) {
             if (last == null) {
-                throw new UncheckedIOException("Cannot read a token from " + file + ". Check trivet.token.", failure);
+                throw new StartFailure("Cannot read a token from " + file + ".", "Check trivet.token.", failure);
             }
         }
         return last;

@@ -2,7 +2,6 @@ package io.trivet.spring;
 
 import io.trivet.blocking.Trivet;
 import io.trivet.blocking.TrivetBuilder;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +51,7 @@ public record TrivetProperties(
             TrivetBuilder builder = toBuilder();
             furtherOptions.accept(builder);
             return builder.build();
-        } catch (IllegalArgumentException | UncheckedIOException invalid) {
+        } catch (IllegalArgumentException invalid) {
             throw new StartFailure(invalid.getMessage(), "Check the trivet.* settings, such as trivet.url.", invalid);
         }
     }

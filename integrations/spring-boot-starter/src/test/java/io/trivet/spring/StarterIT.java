@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trivet.api.NotDoneException;
 import io.trivet.blocking.Trivet;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class StarterIT {
 
     @Test
     void aWrongSettingEndsTheStartWithAdvice() {
-        assertAdvises("trivet.* settings", "--trivet.token=file:no-such-file");
+        assertAdvises("trivet.token", "--trivet.token=file:no-such-file");
         assertAdvises("trivet:config/shop/", "--spring.config.import=trivet:config");
         assertAdvises("trivet.url", "--trivet.url=localhost:8000");
         assertAdvises("trivet.url", "--trivet.url=localhost:8000", "--spring.config.import=trivet:config/");
@@ -54,6 +54,31 @@ class StarterIT {
                 "--trivet.url=http://127.0.0.1:1",
                 "--trivet.timeout=200ms",
                 "--spring.config.import=trivet:config/");
+    }
+
+    @Test
+    void aMalformedDocumentSaysHowToStartWithoutIt() throws IOException {
+        String page = "{'keys': [{'key': 'config/shop.yaml', 'etag': 'e', 'version': 1, 'value': {'text': 'a: ['}}]}";
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext("/v1/kv", exchange -> respond(exchange, 200, page));
+        node.start();
+        try {
+            assertAdvises(
+                    "To start without it",
+                    "--trivet.url=http://127.0.0.1:" + node.getAddress().getPort(),
+                    "--trivet.timeout=30s",
+                    "--spring.config.import=trivet:config/");
+        } finally {
+            node.stop(0);
+        }
+    }
+
+    private static void respond(HttpExchange exchange, int status, String json) throws IOException {
+        String type = status == 200 ? "application/json" : "application/problem+json";
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, json.length());
+        exchange.getResponseBody().write(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        exchange.close();
     }
 
     private static void assertAdvises(String text, String... arguments) {
@@ -74,15 +99,16 @@ class StarterIT {
 
     @Test
     void importsAPlainListIfTheClusterRefusesASnapshot() throws IOException {
-        assertImportsAPlainListAfter(409, "upgrade-not-finalized");
+        assertImportsAPlainListAfter(409, "upgrade-not-finalized", "30s");
     }
 
     @Test
     void importsAPlainListIfTheKeysAreTooBusy() throws IOException {
-        assertImportsAPlainListAfter(503, "unavailable");
+        // The client retries a 503 until its timeout.
+        assertImportsAPlainListAfter(503, "unavailable", "3s");
     }
 
-    private static void assertImportsAPlainListAfter(int status, String type) throws IOException {
+    private static void assertImportsAPlainListAfter(int status, String type, String timeout) throws IOException {
         List<Boolean> askedForSnapshot = new CopyOnWriteArrayList<>();
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         node.createContext("/v1/kv", exchange -> {
@@ -91,11 +117,7 @@ class StarterIT {
             String body = snapshot
                     ? "{'type': 'urn:trivet:problem:" + type + "', 'status': " + status + ", 'detail': 'Not yet.'}"
                     : "{'keys': [{'key': 'config/colour', 'etag': 'e', 'version': 1, 'value': {'text': 'red'}}]}";
-            exchange.getResponseHeaders()
-                    .set("Content-Type", snapshot ? "application/problem+json" : "application/json");
-            exchange.sendResponseHeaders(snapshot ? status : 200, body.length());
-            exchange.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-            exchange.close();
+            respond(exchange, snapshot ? status : 200, body);
         });
         node.start();
 
@@ -103,8 +125,7 @@ class StarterIT {
                 Object.class,
                 "--spring.main.web-application-type=none",
                 "--trivet.url=http://127.0.0.1:" + node.getAddress().getPort(),
-                // The client retries a 503 until its timeout.
-                "--trivet.timeout=" + (status == 503 ? "3s" : "30s"),
+                "--trivet.timeout=" + timeout,
                 "--spring.config.import=trivet:config/")) {
             assertEquals("red", context.getEnvironment().getProperty("colour"));
             assertEquals(
@@ -129,7 +150,7 @@ class StarterIT {
         TrivetProperties properties =
                 new TrivetProperties(url, "file:" + file, Duration.ofSeconds(30), false, null, null, null, "");
         try {
-            assertThrows(UncheckedIOException.class, properties::toBuilder);
+            assertThrows(StartFailure.class, properties::toBuilder);
             Files.writeString(file, "old\n");
             try (Trivet trivet = properties.toBuilder().build()) {
                 for (String content : List.of("", "new\n")) {
