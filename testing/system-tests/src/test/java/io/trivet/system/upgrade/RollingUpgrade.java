@@ -52,9 +52,7 @@ public record RollingUpgrade(
                 () -> Optional.of(operator.send(node, "POST /v1/leave"))
                         .filter(response -> response.status() != 204)
                         .map(Object::toString));
-        if (operator.expect(200, node, "GET /v1/cluster").text().contains("\"1.0.0\"")) {
-            loads.forEach(NodeLoad::awaitHandover);
-        }
+        loads.forEach(NodeLoad::awaitHandover);
         return node;
     }
 
