@@ -606,7 +606,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.1.0"
+          image: "trivet:1.2.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
             - operator
