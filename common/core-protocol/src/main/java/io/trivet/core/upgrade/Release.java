@@ -19,8 +19,11 @@ public record Release(String name, int lowest, int highest) {
     /** The cluster version that brings the formats of release 1.1. */
     public static final int SECOND_CLUSTER_VERSION = 2;
 
+    /** The cluster version that brings the formats of release 1.2. */
+    public static final int THIRD_CLUSTER_VERSION = 3;
+
     public static final Release OWN = new Release(
-            Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "unpackaged"), 1, 2);
+            Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "unpackaged"), 2, 3);
 
     /** The release of a node that has sent no heartbeat. */
     public static final Release UNKNOWN = new Release("", NO_CLUSTER, NO_CLUSTER);
