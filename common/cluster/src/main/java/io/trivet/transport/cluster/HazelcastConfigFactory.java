@@ -32,6 +32,9 @@ final class HazelcastConfigFactory {
     /** How long nodes that start together look for each other before one of them claims mastership. */
     private static final int DISCOVERY_SECONDS = 2;
 
+    /** Without a limit, an attempt from an outage waits up to a minute for the kernel to retry, and blocks others. */
+    private static final int CONNECT_SECONDS = 1;
+
     /** Running nodes find each other within this time, unless they wait for a frozen node. */
     private static final String FIRST_JOIN_SECONDS = "10";
 
@@ -105,7 +108,8 @@ final class HazelcastConfigFactory {
                 .setMemberEndpointConfig(new ServerSocketEndpointConfig()
                         .setPort(settings.port())
                         .setPortAutoIncrement(false)
-                        .setReuseAddress(true))
+                        .setReuseAddress(true)
+                        .setSocketConnectTimeoutSeconds(CONNECT_SECONDS))
                 .setJoin(join(settings, attempt));
         return config;
     }
