@@ -40,6 +40,13 @@ public record PurgeWatermark(
                 sites);
     }
 
+    /** Whether this row is a tombstone that may have been purged. Such a row holds nothing that could be lost. */
+    public boolean covers(Row row) {
+        PurgeWatermark raised = covering(row);
+        // A linked site keeps the fencing numbers of some keys in its own field.
+        return row.isTombstone() && equals(sites.isEmpty() ? raised : raised.withFencingNumber(fencingNumber));
+    }
+
     public PurgeWatermark withFencingFloorAtLeast(long floor) {
         return new PurgeWatermark(newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites);
     }

@@ -74,6 +74,17 @@ class SimulationListener implements ConsensusListener {
         cluster.invariants().report("invariant 1: " + node + " found two rows with one stamp in p" + partition);
     }
 
+    /** Random runs damage no rows, so each report is a false alarm. */
+    @Override
+    public void onLeaderDamaged(int partition, Bytes key) {
+        cluster.invariants().report("invariant 12: " + node + " claims to have lost p" + partition + "/" + name(key));
+    }
+
+    @Override
+    public void onScrubDifference(int partition, Bytes key, int worker) {
+        cluster.invariants().report("invariant 12: " + node + " reports damage of p" + partition + "/" + name(key));
+    }
+
     @Override
     public void onInternalError(int partition, Throwable bug) {
         cluster.invariants().report("internal error at " + node + " in p" + partition + ": " + bug);

@@ -34,7 +34,7 @@ final class LeaderMutants {
             Mutant.of(
                     "F6: a repair runs outside the key's queue",
                     6_000,
-                    in("KeyRepair").insertBefore("return queue.enqueue(", """
+                    in("KeyRepair").insertAfter("repair(Bytes key) { KeyQueue queue = cache.get(key);", """
                             if (true) return queue.chosenRow().isKnown()
                                     ? read(key).compose(stored -> reconcile(queue, stored))
                                     : Future.succeededFuture();""")),
@@ -42,15 +42,11 @@ final class LeaderMutants {
                     "F16: a repair acts on an outdated read",
                     8_000,
                     in("KeyRepair")
-                            .insertBefore("return queue.enqueue(", """
+                            .insertAfter("repair(Bytes key) { KeyQueue queue = cache.get(key);", """
                             if (true) return read(key).onSuccess(stored -> proposer.env().scheduler().schedule(150,
                                     () -> queue.enqueue(() -> queue.ensureKnown()
                                             .compose(v -> reconcile(queue, stored))))).mapEmpty();""")
-                            .replace(
-                                    ": queue.overwriteOrphan()",
-                                    ": queue.propose(stored.get().withBallot(leadership.ballot()), \"orphan\")")
-                            .andIn("KeyQueue")
-                            .insertBefore("Future<Void> propose(", "public")),
+                            .replace("overwriteIfOrphan(queue, stored.get())", "queue.adopt(stored.get())")),
             Mutant.of(
                     "F7: a key is evicted while a write is pending",
                     in("KeyCache").replace("!watermark && queue.isIdle()", "!watermark")),

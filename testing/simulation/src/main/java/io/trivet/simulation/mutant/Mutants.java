@@ -16,6 +16,7 @@ public final class Mutants {
                         ReplicaMutants.ALL,
                         LeaderMutants.ALL,
                         SettledRowMutants.ALL,
+                        DamageMutants.ALL,
                         ExactlyOnceMutants.ALL,
                         ListMutants.ALL)
                 .flatMap(List::stream)

@@ -37,6 +37,10 @@ final class ScriptedDatabase {
         afterList = after;
     }
 
+    InMemoryRows rows() {
+        return rows;
+    }
+
     void force(Row.Entry entry) {
         rows.apply(ReplicaStorage.Write.rows(0, Optional.empty(), List.of(entry)));
     }

@@ -25,6 +25,7 @@ import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.simulation.world.SimStoreOptions;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,7 @@ final class ScriptedWorker {
     private final int number;
     private final ScriptedDatabase rows;
     private LaneReplicas replica;
+    private final List<String> damageReports = new ArrayList<>();
     private boolean synced;
     private long operations;
 
@@ -96,6 +98,25 @@ final class ScriptedWorker {
 
     void store(Row.Entry entry) {
         rows.force(entry);
+    }
+
+    Optional<Row> storedRow(String key) {
+        return rows.rows().row(0, Bytes.utf8(key));
+    }
+
+    /** Replaces a stored row, and restarts the worker so that no cache hides the damage. */
+    void damage(String key, Optional<Row> left) {
+        rows.rows().damage(0, Bytes.utf8(key), left);
+        restart();
+    }
+
+    void restart() {
+        replica.close("the worker restarts");
+        replica = startAnother();
+    }
+
+    List<String> damageReports() {
+        return damageReports;
     }
 
     boolean hasSynced() {
@@ -175,6 +196,16 @@ final class ScriptedWorker {
         @Override
         public void onSynced(int partition, Ballot ballot) {
             synced = true;
+        }
+
+        @Override
+        public void onLeaderDamaged(int partition, Bytes key) {
+            damageReports.add("lost " + key);
+        }
+
+        @Override
+        public void onScrubDifference(int partition, Bytes key, int worker) {
+            damageReports.add("differs in " + key);
         }
 
         @Override

@@ -26,6 +26,7 @@ public final class Leadership {
     private Phase phase = Phase.PREPARING;
     private Proposer proposer;
     private boolean verified;
+    private boolean damaged;
     private int leaderHint = Rejected.NO_HINT;
 
     /** Learns of these changes after they have happened. */
@@ -158,6 +159,19 @@ public final class Leadership {
 
     public void resign(String reason) {
         end(reason, Rejected.NO_HINT);
+    }
+
+    /** Resigns because the local replica has lost the chosen row of this key. */
+    public void resignAsDamaged(Bytes key) {
+        if (!hasEnded()) {
+            damaged = true;
+            env.listener().onLeaderDamaged(partition, key);
+            resign("the local replica is damaged");
+        }
+    }
+
+    public boolean isDamaged() {
+        return damaged;
     }
 
     private void onRefused(Ballot by) {

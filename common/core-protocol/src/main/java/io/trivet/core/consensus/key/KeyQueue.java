@@ -269,7 +269,7 @@ public final class KeyQueue {
      * Supersedes an orphan with the chosen state, so that no later leader can choose it. Call this only from a task.
      */
     public Future<Void> overwriteOrphan() {
-        // Never adopt the orphan: clients may already have read the chosen row (F16).
+
         if (chosenRow.row().isPresent()) {
             return propose(chosenRow.row().get().withBallot(leadership.ballot()), "restamp over an orphan");
         }
@@ -279,6 +279,11 @@ public final class KeyQueue {
                     new Row(first, chosenRow.state(watermark).withWrittenAt(leadership.wallClockMillis())),
                     "tombstone over an orphan");
         });
+    }
+
+    /** Chooses a row of an earlier ballot that a replica stores now, as a new leader does. Call this only from a task. */
+    public Future<Void> adopt(Row newer) {
+        return propose(newer.withBallot(leadership.ballot()), "restamp");
     }
 
     /** Replaces the watermark, if this is its queue. */

@@ -2,6 +2,7 @@ package io.trivet.core.consensus.maintenance;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.election.ConsensusException;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.tracking.MissedWrites;
 import io.trivet.core.data.Bytes;
@@ -16,6 +17,8 @@ import java.util.function.IntFunction;
 
 /** Gives every replica the rows that it lacks: the recorded {@link MissedWrites}, and those that a comparison finds. */
 final class AntiEntropy {
+    private static final ConsensusException ROWS_IN_DOUBT = new ConsensusException("some rows are in doubt");
+
     private final Leadership leadership;
     private final KeyCache cache;
     private final MissedWrites missedWrites;
@@ -64,7 +67,9 @@ final class AntiEntropy {
         KeyRepair repair = repairs.apply(worker);
         return repair.probe()
                 .compose(available -> repairRecordedKeys(repair, worker))
-                .compose(done -> compareIfNeeded(repair, worker));
+                .compose(done -> compareIfNeeded(repair, worker))
+                .compose(done ->
+                        repair.hasLeftRowsInDoubt() ? Future.failedFuture(ROWS_IN_DOUBT) : Future.succeededFuture());
     }
 
     private Future<Void> repairRecordedKeys(KeyRepair repair, int worker) {
@@ -91,7 +96,7 @@ final class AntiEntropy {
         return cache.storeAllLocally()
                 .compose(stored -> worker == leadership.env().self()
                         ? Future.succeededFuture()
-                        : repair.comparison(throttle).run())
+                        : repair.comparison(throttle, repair::repair).run())
                 .onFailure(cause -> missedWrites.requireComparison(worker));
     }
 }

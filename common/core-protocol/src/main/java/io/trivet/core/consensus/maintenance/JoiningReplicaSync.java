@@ -91,7 +91,25 @@ final class JoiningReplicaSync {
 
     private Future<Void> copyFromStorage(Proposer proposer) {
         // The scan of the local storage would miss chosen rows that are only in the cache.
-        return cache.storeAllLocally().compose(stored -> copyPages(proposer));
+        return cache.storeAllLocally()
+                .compose(stored -> compareWithAnotherVoter(proposer))
+                .compose(compared -> copyPages(proposer));
+    }
+
+    /** If the leader has lost a row, the new replica would lack it too. Both would then outvote the good row (D3). */
+    private Future<Void> compareWithAnotherVoter(Proposer proposer) {
+        WorkerSet others = proposer.config().voters().without(leadership.env().self());
+        if (others.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        List<Integer> answered = new ArrayList<>();
+        long timeoutMillis = leadership.env().prepareTimeoutMillis();
+        return RetryingRequest.send(
+                        proposer, others, proposer.confirmRequest(), timeoutMillis, (voter, any) -> answered.add(voter))
+                .map(enough -> answered.get(0))
+                .compose(voter -> repairs.apply(voter)
+                        .comparison(throttle, key -> repair(proposer, voter, key))
+                        .runOnAllRows());
     }
 
     /** A controller has no storage, so all its rows are in the cache. */
@@ -167,13 +185,16 @@ final class JoiningReplicaSync {
                 keys.add(entries.get(i).key());
             }
         }
-        long deadlineMillis =
-                leadership.nowMillis() + leadership.settings().times().quorumTimeoutMillis();
-        return FutureSequence.forEach(keys, key -> repairSuperseded(proposer, worker, key, deadlineMillis));
+        return FutureSequence.forEach(keys, key -> repair(proposer, worker, key));
+    }
+
+    private Future<Void> repair(Proposer proposer, int worker, Bytes key) {
+        long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
+        return repairUntil(proposer, worker, key, leadership.nowMillis() + timeoutMillis);
     }
 
     /** A repair times out quickly to unblock the key. Retrying it here avoids restarting the whole sync. */
-    private Future<Void> repairSuperseded(Proposer proposer, int worker, Bytes key, long deadlineMillis) {
+    private Future<Void> repairUntil(Proposer proposer, int worker, Bytes key, long deadlineMillis) {
         return repairs.apply(worker).repair(key).recover(cause -> {
             if (proposer.hasEnded() || leadership.nowMillis() >= deadlineMillis) {
                 return Future.failedFuture(cause);
@@ -182,7 +203,7 @@ final class JoiningReplicaSync {
                     .env()
                     .scheduler()
                     .delay(leadership.settings().times().resendMillis())
-                    .compose(again -> repairSuperseded(proposer, worker, key, deadlineMillis));
+                    .compose(again -> repairUntil(proposer, worker, key, deadlineMillis));
         });
     }
 }

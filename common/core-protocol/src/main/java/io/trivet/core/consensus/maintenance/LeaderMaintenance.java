@@ -36,7 +36,7 @@ public final class LeaderMaintenance {
         this.leadership = leadership;
         this.cache = cache;
         this.pacer = pacer;
-        this.repairs = worker -> new KeyRepair(leadership, cache, sent.keys(), worker);
+        this.repairs = worker -> new KeyRepair(leadership, cache, sent, worker);
         this.sync = new JoiningReplicaSync(leadership, cache, sent.keys(), repairs, pacer.syncs());
         this.antiEntropy = new AntiEntropy(leadership, cache, sent.missed(), repairs, pacer.comparisons());
         this.settledRows = new SettledRowMarker(leadership, sent.unsettled());

@@ -70,6 +70,11 @@ final class ReplicaComparison {
                         .compose(pages -> pages.contains(KeyPage.ALL_UNSETTLED) ? compareAll(from) : compare(pages)));
     }
 
+    /** Compares the settled rows too. */
+    Future<Void> runOnAllRows() {
+        return compareAll(Bytes.EMPTY).mapEmpty();
+    }
+
     private Future<Optional<Bytes>> compareAll(Bytes from) {
         return FutureSequence.repeat(from, this::compareRange).map(Optional.empty());
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Slowly compares all rows of a partition with each replica in turn, one range at a time. It finds what no replica has
+ * Slowly compares all rows of a partition with each voter in turn, one range at a time. It finds what no replica has
  * noted: missing rows, unreadable pages, and tombstones whose purge was lost.
  */
 final class Scrub {
@@ -26,13 +26,13 @@ final class Scrub {
 
     /** Scrubs the next range. The pause applies to the whole lane, so the cost does not grow with the data. */
     Future<Void> runIfDue() {
-        WorkerSet others =
-                leadership.proposer().replicas().without(leadership.env().self());
+        // A joining replica lacks settled rows without being damaged.
+        WorkerSet others = leadership.config().voters().without(leadership.env().self());
         if (others.isEmpty() || !pacer.mayScrub()) {
             return Future.succeededFuture();
         }
         KeyRepair repair = repairs.apply(others.get(replicaIndex % others.size()));
-        ReplicaComparison comparison = repair.comparison(pacer.comparisons());
+        ReplicaComparison comparison = repair.comparison(pacer.comparisons(), repair::scrub);
         return repair.probe()
                 .compose(available ->
                         pacer.mayScrub() ? comparison.compareRange(from) : Future.succeededFuture(Optional.of(from)))

@@ -75,19 +75,21 @@ public interface ReplicaStorage {
      *
      * @param acceptorState the new promise and config, if they change
      * @param clearRows whether to remove all existing rows of the partition first
+     * @param damaged whether the replica has turned out to lack a settled row
      * @param rows each row is stored only if its stamp is higher than the existing one
      */
     record Write(
             int partition,
             Optional<AcceptorState> acceptorState,
             boolean clearRows,
+            boolean damaged,
             List<Row.Entry> rows,
             Optional<Removal> removal) {
         public static final long NO_SESSION = 0;
 
         /**
          * Whether all rows become unsettled. Other replicas settle their rows once the replicas of their config have
-         * them. A replica that is new, is cleared or has missed a config may lack such rows.
+         * them. A replica that is new, cleared or damaged, or has missed a config, may lack such rows.
          */
         public boolean unsettlesAll(AcceptorState before) {
             int known = before.config().map(PartitionConfig::epoch).orElse(Integer.MIN_VALUE);
@@ -95,19 +97,24 @@ public interface ReplicaStorage {
                     .flatMap(AcceptorState::config)
                     .filter(config -> config.epoch() > known + 1)
                     .isPresent();
-            return clearRows || missedConfig;
+            return damaged || clearRows || missedConfig;
         }
 
         public static Write acceptorState(int partition, AcceptorState acceptorState, boolean clearRows) {
-            return new Write(partition, Optional.of(acceptorState), clearRows, List.of(), Optional.empty());
+            return new Write(partition, Optional.of(acceptorState), clearRows, false, List.of(), Optional.empty());
+        }
+
+        public static Write damage(int partition, AcceptorState acceptorState) {
+            return new Write(partition, Optional.of(acceptorState), false, true, List.of(), Optional.empty());
         }
 
         public static Write rows(int partition, Optional<AcceptorState> acceptorState, List<Row.Entry> rows) {
-            return new Write(partition, acceptorState, false, rows, Optional.empty());
+            return new Write(partition, acceptorState, false, false, rows, Optional.empty());
         }
 
         public static Write removal(int partition, Bytes key, RowStamp stamp) {
-            return new Write(partition, Optional.empty(), false, List.of(), Optional.of(new Removal(key, stamp)));
+            return new Write(
+                    partition, Optional.empty(), false, false, List.of(), Optional.of(new Removal(key, stamp)));
         }
     }
 

@@ -200,6 +200,11 @@ public final class Acceptor {
         return Optional.of(Write.acceptorState(partition, state, drop));
     }
 
+    /** Returns the write after which every leader compares all rows of this replica, also after a restart. */
+    Write markDamaged() {
+        return Write.damage(partition, state);
+    }
+
     private int newestEpoch() {
         return state.config().map(PartitionConfig::epoch).orElse(-1);
     }

@@ -160,9 +160,17 @@ final class PartitionReplica {
         successor = Rejected.NO_HINT;
         Leader attempt = new Leader(lane, partition, config(), ballot.get(), ballots);
         leader = Optional.of(attempt);
-        attempt.leadership().ended().onSuccess(lastBallot -> leader = leader.filter(present -> present != attempt));
+        attempt.leadership().ended().onSuccess(lastBallot -> onEnded(attempt));
         attempt.leadership().prepare();
         return leader;
+    }
+
+    private void onEnded(Leader ended) {
+        if (ended.leadership().isDamaged()) {
+            // Commits keep their order, so no later promise becomes durable without this mark (D2).
+            storage.commit(acceptor.markDamaged());
+        }
+        leader = leader.filter(present -> present != ended);
     }
 
     /** Later operations are redirected to the successor, until a higher ballot appears or a failover starts. */

@@ -74,6 +74,10 @@ final class InMemoryPartition {
         return stored;
     }
 
+    void damage(Bytes key, Optional<Row> left) {
+        rows.compute(key, (same, stored) -> left.orElse(null));
+    }
+
     private RowStatus store(Bytes key, Row row) {
         Row old = rows.get(key);
         int order = old == null ? 1 : row.stamp().compareTo(old.stamp());

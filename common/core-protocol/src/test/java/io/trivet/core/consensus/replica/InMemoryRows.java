@@ -75,6 +75,11 @@ public final class InMemoryRows {
         return stored(partition).flatMap(p -> p.row(key));
     }
 
+    /** Loses or replaces a row as a bad disk does, so the key stays settled. */
+    public void damage(int partition, Bytes key, Optional<Row> left) {
+        partition(partition).damage(key, left);
+    }
+
     /** Returns all rows of the partition in key order. */
     public List<Row.Entry> entries(int partition) {
         return stored(partition).map(InMemoryPartition::entries).orElse(List.of());

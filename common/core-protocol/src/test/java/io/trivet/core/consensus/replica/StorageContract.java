@@ -189,7 +189,7 @@ public abstract class StorageContract {
         await(store().commit(write(P + 1, entry("a", 1, 1, "elsewhere"))));
         List<Row.Entry> fresh = List.of(entry("b", 1, 1, "new"));
         ReplicaStorage.Write clearing =
-                new ReplicaStorage.Write(P, Optional.of(promised(1)), true, fresh, Optional.empty());
+                new ReplicaStorage.Write(P, Optional.of(promised(1)), true, false, fresh, Optional.empty());
         assertEquals(List.of(STORED), await(store().commit(clearing)).rows());
         assertEquals(List.of(Optional.empty(), Optional.of(fresh.get(0).row())), read("a", "b"));
         assertEquals(

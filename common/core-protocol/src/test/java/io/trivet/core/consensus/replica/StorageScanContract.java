@@ -118,6 +118,7 @@ public abstract class StorageScanContract extends StorageContract {
         assertFalse(unsettlesAll(Write.acceptorState(P, inEpoch(1), false)));
         assertFalse(unsettlesAll(Write.acceptorState(P, inEpoch(2), false)));
         assertTrue(unsettlesAll(Write.acceptorState(P, inEpoch(4), false)), "has missed a config");
+        assertTrue(unsettlesAll(Write.damage(P, inEpoch(4))), "damaged");
         assertTrue(unsettlesAll(Write.acceptorState(P, inEpoch(4), true)), "cleared");
     }
 
