@@ -79,6 +79,12 @@ tests:
       - {series: 'trivet_postgres_recent_crashes{node="w2"}', values: 0x10 1 2}
       - {series: 'trivet_rows_conflicting_total{node="w1"}', values: 0x11 1}
       - {series: 'trivet_rows_conflicting_total{node="w2"}', values: 0x12}
+      - {series: 'trivet_scrub_differences_total{node="w1"}', values: 0x11 1}
+      - {series: 'trivet_scrub_differences_total{node="w2"}', values: 0x12}
+      - {series: 'trivet_partitions_damaged_total{node="w1"}', values: 0x12}
+      - {series: 'trivet_partitions_damaged_total{node="w2"}', values: 0x12}
+      - {series: 'trivet_clock_error_seconds{node="w1"}', values: 0x10 -60 -60}
+      - {series: 'trivet_clock_error_seconds{node="w2"}', values: 0x11 60}
     promql_expr_test:
       - expr: *firing
         eval_time: 12m
@@ -88,6 +94,8 @@ tests:
           - {value: 1, labels: '{alertname="TrivetDatabaseDown", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDatabaseCrashing", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetConflictingRows", node="w1"}'}
+          - {value: 1, labels: '{alertname="TrivetDamagedRows", node="w1"}'}
+          - {value: 1, labels: '{alertname="TrivetClockWrong", node="w1"}'}
 
   - name: a slow database differs from a busy one, and from one that has stalled once
     interval: 1m

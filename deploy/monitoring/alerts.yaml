@@ -106,6 +106,23 @@ groups:
           summary: '{{ $labels.node }} has found damaged data, and has stopped serving a partition.'
           runbook: docs/how-to/monitor.md#trivetconflictingrows
 
+      - alert: TrivetDamagedRows
+        expr: |
+          sum by (cluster, namespace, job, node)
+            (increase(trivet_scrub_differences_total[1h]) + increase(trivet_partitions_damaged_total[1h])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.node }} has found that a database has lost writes. Its log names the worker.'
+          runbook: docs/how-to/monitor.md#trivetdamagedrows
+
+      - alert: TrivetClockWrong
+        expr: abs(trivet_clock_error_seconds) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock of {{ $labels.node }} is off by {{ $value | humanizeDuration }}.
+          runbook: docs/how-to/monitor.md#trivetclockwrong
+
       # Restarting each worker once moves each partition about once.
       - alert: TrivetFailoverStorm
         expr: |

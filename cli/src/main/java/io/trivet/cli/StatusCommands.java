@@ -37,7 +37,11 @@ final class StatusCommands {
             if (shared.json()) {
                 streams.printJson(json);
             } else {
-                print(cluster, cluster.partitions());
+                print(
+                        cluster,
+                        objects(json, "nodes")
+                                .filter(node -> node.containsKey("impairment"))
+                                .toList());
             }
             if (cluster.partitions().unavailable() > 0) {
                 throw new CliFailure(
@@ -46,7 +50,8 @@ final class StatusCommands {
             return 0;
         }
 
-        private void print(ClusterStatus cluster, Partitions partitions) {
+        private void print(ClusterStatus cluster, List<JsonObject> impaired) {
+            Partitions partitions = cluster.partitions();
             int unavailable = partitions.unavailable();
             boolean degraded = partitions.underReplicated() > 0 || !allReplicasServe(cluster);
             AlignedTable table = new AlignedTable()
@@ -68,7 +73,9 @@ final class StatusCommands {
             List<Node> notServing =
                     cluster.nodes().stream().filter(node -> !node.isServing()).toList();
             notServing.forEach(node -> table.row("Node " + node.name(), describe(node, cluster)));
-            if (unavailable > 0 || degraded || !notServing.isEmpty()) {
+            impaired.forEach(node -> table.row(
+                    "Node " + node.getString("name"), "avoids leading, because " + node.getString("impairment")));
+            if (unavailable > 0 || degraded || !notServing.isEmpty() || !impaired.isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
             }
             table.print(streams);

@@ -1,6 +1,5 @@
 package io.trivet.controller;
 
-import io.trivet.core.Scheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.membership.ClusterMembership;
@@ -28,7 +27,7 @@ final class ControllerServer implements NodeServer, LineageSource {
     /** A controller has no database, but reports that it has left in the same field as a worker. */
     private static final StoreReport LEFT = new StoreReport(Heartbeat.Status.LEAVING, "", 0, 0, 0);
 
-    private final Scheduler scheduler;
+    private final VertxScheduler scheduler;
     private final ProcessExit processExit;
     private final ClusterMembership membership;
     private final GatewayServer server;
@@ -40,7 +39,12 @@ final class ControllerServer implements NodeServer, LineageSource {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         this.processExit = processExit;
         this.membership = new ClusterMembership(
-                vertx, scheduler, settings.server().name(), settings.server().cluster(), processExit);
+                vertx,
+                scheduler,
+                scheduler.clock(),
+                settings.server().name(),
+                settings.server().cluster(),
+                processExit);
         this.server = new GatewayServer(
                 vertx, settings.server(), membership, GatewayServer.NO_LANES, this, this::execute, this::leave);
         this.controller = new Controller(vertx, settings, membership, server);

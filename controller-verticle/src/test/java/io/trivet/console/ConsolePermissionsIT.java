@@ -11,6 +11,7 @@ import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.Route;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
+import io.trivet.scheduler.NodeClock;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayServer;
 import io.trivet.server.NoLineages;
@@ -75,8 +76,13 @@ final class ConsolePermissionsIT {
         JsonObject json = JsonObject.of("NAME", "c1", "HTTP_PORT", 0, "USERS_FILE", usersFile.toString());
         ServerSettings settings = ServerSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
         Scheduler scheduler = VertxScheduler.forCurrentEventLoop(vertx);
-        ClusterMembership membership =
-                new ClusterMembership(vertx, scheduler, "c1", settings.cluster(), ProcessExit::halt);
+        ClusterMembership membership = new ClusterMembership(
+                vertx,
+                scheduler,
+                new NodeClock(scheduler::wallClockMillis, scheduler::nowMillis),
+                "c1",
+                settings.cluster(),
+                ProcessExit::halt);
         server = new GatewayServer(
                 vertx,
                 settings,

@@ -6,8 +6,10 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.worker.store.StoreException;
+import io.vertx.core.json.Json;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,16 +26,23 @@ final class LaneEvents implements ConsensusListener {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
     private final Consumer<StoreException> fatalErrorHandler;
+    private final IntConsumer damageHandler;
     private final Counters counters;
     private final WatchFeed watchFeed;
     private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
     private final Set<Integer> led = new HashSet<>();
+    private final Set<Integer> inDoubt = new HashSet<>();
     private Optional<ClusterMap> map = Optional.empty();
     private String lastProblem = "";
 
-    LaneEvents(Counters counters, WatchFeed watchFeed, Consumer<StoreException> fatalErrorHandler) {
+    LaneEvents(
+            Counters counters,
+            WatchFeed watchFeed,
+            IntConsumer damageHandler,
+            Consumer<StoreException> fatalErrorHandler) {
         this.counters = counters;
         this.watchFeed = watchFeed;
+        this.damageHandler = damageHandler;
         this.fatalErrorHandler = fatalErrorHandler;
     }
 
@@ -94,6 +104,7 @@ final class LaneEvents implements ConsensusListener {
     public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
         led.remove(partition);
         syncedEpochs.remove(partition);
+        inDoubt.remove(partition);
         watchFeed.onLeadershipEnded(partition);
         LOG.debug("Stopped leading partition {}: {}", partition, reason);
     }
@@ -140,6 +151,51 @@ final class LaneEvents implements ConsensusListener {
     }
 
     @Override
+    public void onLeaderDamaged(int partition, Bytes key) {
+        counters.damagedPartitions().increment();
+        damageHandler.accept(partition);
+        LOG.error(
+                "The database of this worker has lost a write to the key {}, so this worker stops leading partition {}."
+                        + " The other replicas have that write, and restore it. Check the disk, and refill this worker.",
+                quote(key),
+                partition);
+    }
+
+    @Override
+    public void onScrubDifference(int partition, Bytes key, int worker) {
+        counters.scrubDifferences().increment();
+        LOG.warn(
+                "The scrub has found that this worker and {} differ in the key {} of partition {}, so a database is"
+                        + " damaged. It is that of {}, unless this worker reports a lost write.",
+                nameOf(worker),
+                quote(key),
+                partition,
+                nameOf(worker));
+    }
+
+    /** The repair asks again every second, so only the first doubt of a leadership is logged. */
+    @Override
+    public void onRowInDoubt(int partition, Bytes key, int worker) {
+        if (inDoubt.add(partition)) {
+            LOG.info(
+                    "{} has a newer write to the key {} of partition {} than this worker. Too few replicas answer to"
+                            + " tell whether that write was confirmed, so it is kept.",
+                    nameOf(worker),
+                    quote(key),
+                    partition);
+        }
+    }
+
+    private String nameOf(int worker) {
+        return map.flatMap(known -> known.worker(worker)).map(WorkerInfo::name).orElse("worker " + worker);
+    }
+
+    /** A key could otherwise forge a line of the log. */
+    private static String quote(Bytes key) {
+        return Json.encode(key.text());
+    }
+
+    @Override
     public void onInternalError(int partition, Throwable bug) {
         LOG.error("Internal error in partition {}. Please report this as a bug.", partition, bug);
     }
@@ -155,9 +211,18 @@ final class LaneEvents implements ConsensusListener {
             LongAdder rowsCommitted,
             LongAdder rowsPurged,
             LongAdder rowConflicts,
+            LongAdder scrubDifferences,
+            LongAdder damagedPartitions,
             LongAdder overdueIntents) {
         Counters() {
-            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+            this(
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder());
         }
     }
 }

@@ -25,6 +25,7 @@ final class LeadershipManager {
     private final ClusterMembership membership;
     private final Scheduler scheduler;
     private final WorkerState state;
+    private final WorkerImpairments impairments;
     private final IntConsumer takeLeadership;
     private final LeaderlessPartitions leaderless;
     private final PreferredLeaderRestorer restorer;
@@ -39,11 +40,13 @@ final class LeadershipManager {
             ClusterMembership membership,
             RpcEndpoint endpoint,
             WorkerState state,
+            WorkerImpairments impairments,
             int lanes,
             IntConsumer takeLeadership) {
         this.membership = membership;
         this.scheduler = membership.scheduler();
         this.state = state;
+        this.impairments = impairments;
         this.takeLeadership = takeLeadership;
         this.leaderless = new LeaderlessPartitions(membership.nodeList());
         this.shutdown = new GracefulShutdown(
@@ -84,7 +87,7 @@ final class LeadershipManager {
                 .dueFor(number, map, state.ledPartitions(), scheduler.nowMillis())
                 .forEach(takeLeadership::accept);
         List<PreferredLeaderRestorer.Transfer> due =
-                restorer.dueTransfers(number, map, state.ledPartitions(), scheduler.nowMillis());
+                restorer.dueTransfers(number, impairments.current(), map, state.ledPartitions(), scheduler.nowMillis());
         // A failed transfer is retried in the next round.
         due.forEach(transfer -> transfer(transfer.partition(), transfer.to())
                 .onSuccess(done -> restorer.recordTransfer(transfer, scheduler.nowMillis()))

@@ -6,7 +6,9 @@ import io.trivet.membership.NodeInfo;
 import io.trivet.membership.NodeList;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.Impairments;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,8 @@ import java.util.TreeSet;
 
 /**
  * Decides which partitions this worker should return to their preferred leaders, after a failover or a map change.
- * Every change of leader delays some requests, so only a few partitions are returned at a time.
+ * It also gives away the partitions that its {@link Impairments} affect, and gives none to an impaired worker. Every
+ * change of leader delays some requests, so only a few partitions move at a time.
  */
 final class PreferredLeaderRestorer {
     /**
@@ -59,21 +62,36 @@ final class PreferredLeaderRestorer {
     /**
      * @param led the partitions that this worker leads
      */
-    List<Transfer> dueTransfers(int self, ClusterMap map, Set<Integer> led, long now) {
+    List<Transfer> dueTransfers(int self, Impairments own, ClusterMap map, Set<Integer> led, long now) {
         updateHealth(map, now);
         ledSince.keySet().retainAll(led);
         led.forEach(partition -> ledSince.putIfAbsent(partition, now));
         List<Transfer> due = new ArrayList<>();
         for (int partition : new TreeSet<>(led)) {
             if (partition >= 0 && partition < map.partitions().size() && due.size() < MAX_TRANSFERS_PER_ROUND) {
-                betterLeader(self, map, partition, now)
-                        .filter(to -> isStable(ledSince.get(partition), now)
-                                && !isWarmingUp(to, partition, map, now)
-                                && !isBackingOff(to, partition, now))
+                Optional<Integer> target = own.affect(partition)
+                        ? substitute(self, map, partition, now)
+                        : betterLeader(self, map, partition, now);
+                target.filter(to -> isStable(ledSince.get(partition), now))
                         .ifPresent(to -> due.add(new Transfer(partition, to)));
             }
         }
         return due;
+    }
+
+    /** Tries another voter if the last one has not kept the partition. That voter may be impaired without saying so. */
+    private Optional<Integer> substitute(int self, ClusterMap map, int partition, long now) {
+        return map.leaderCandidates(partition)
+                .filter(worker -> worker != self && isFit(worker, partition, now))
+                .boxed()
+                .min(Comparator.comparing(worker -> isBackingOff(worker, partition, now)));
+    }
+
+    private boolean isFit(int worker, int partition, long now) {
+        return isStablyHealthy(worker, now)
+                && nodes.liveWorker(worker)
+                        .filter(node -> !node.impairments().affect(partition))
+                        .isPresent();
     }
 
     /** While the preferred leader is down, a voter in a better zone than this worker's should lead. */
@@ -84,9 +102,10 @@ final class PreferredLeaderRestorer {
         }
         return map.leaderCandidates(partition)
                 .filter(worker -> worker == preferred || map.leaderRank(worker) < map.leaderRank(self))
-                .filter(worker -> isStablyHealthy(worker, now))
+                .filter(worker -> isFit(worker, partition, now))
                 .boxed()
-                .findFirst();
+                .findFirst()
+                .filter(to -> !isWarmingUp(to, partition, map, now) && !isBackingOff(to, partition, now));
     }
 
     /** The partition's number decides its turn, so that all workers follow one schedule. */

@@ -1,6 +1,5 @@
 package io.trivet.worker;
 
-import io.trivet.core.Scheduler;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.postgres.OwnPostgres;
@@ -96,7 +95,7 @@ public final class RefillCommand implements Callable<Integer> {
     private Optional<SavedMap> saved = Optional.empty();
     private Optional<String> clusterId = Optional.empty();
     private Context loop;
-    private Scheduler scheduler;
+    private VertxScheduler scheduler;
     private ClusterMembership membership;
 
     /** The exit closes all connections. Other nodes handle that like any exit of a node. */
@@ -214,6 +213,7 @@ public final class RefillCommand implements Callable<Integer> {
         membership = new ClusterMembership(
                 loop.owner(),
                 scheduler,
+                scheduler.clock(),
                 settings.server().name(),
                 settings.server().cluster(),
                 ProcessExit::halt);

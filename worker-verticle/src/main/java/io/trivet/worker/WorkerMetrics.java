@@ -72,6 +72,16 @@ final class WorkerMetrics {
                 "Different rows with the same internal version; above 0 means damaged data or a bug",
                 counters.rowConflicts()::sum,
                 label);
+        metrics.functionCounter(
+                "scrub.differences",
+                "Rows that all replicas once had, and in which another replica differed from this leader",
+                counters.scrubDifferences()::sum,
+                label);
+        metrics.functionCounter(
+                "partitions.damaged",
+                "Times that this worker stopped leading a partition because its own database had lost a write",
+                counters.damagedPartitions()::sum,
+                label);
     }
 
     private static void registerStore(Metrics metrics, int lane, WorkerState state, String[] label) {

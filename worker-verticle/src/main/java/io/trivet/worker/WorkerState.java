@@ -5,6 +5,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.Impairments;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.WorkerDatabase;
 import java.util.Collection;
@@ -95,14 +96,14 @@ final class WorkerState {
         leaving = value;
     }
 
-    PartitionReport leadershipReport() {
+    PartitionReport leadershipReport(Impairments impairments) {
         Map<Integer, Ballot> leaderships = new TreeMap<>();
         Map<Integer, Integer> synced = new TreeMap<>();
         laneStatuses.forEach(status -> {
             leaderships.putAll(status.leaderships());
             synced.putAll(status.syncedEpochs());
         });
-        return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys());
+        return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys(), impairments);
     }
 
     // The methods below are safe to call from any thread.

@@ -35,7 +35,8 @@ final class LaneEventsTest {
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
     private final WatchFeed watchFeed = new WatchFeed(new ForbiddenScheduler(), WatchFeed.Limits.DEFAULTS);
-    private final LaneEvents events = new LaneEvents(counters, watchFeed, stopped::add);
+    private final List<Integer> damaged = new ArrayList<>();
+    private final LaneEvents events = new LaneEvents(counters, watchFeed, damaged::add, stopped::add);
 
     @BeforeEach
     void captureLog() {
@@ -88,6 +89,36 @@ final class LaneEventsTest {
         events.onElected(3, Ballot.of(4, 4, preferred + 1), map.config(3));
         assertEquals(2, counters.failovers().sum());
         assertEquals(List.of(), lines.list);
+    }
+
+    /** The controller drops an old replica after this report, so an early report loses data. */
+    @Test
+    void reportsASyncOnlyForTheEpochInWhichItHasEnded() {
+        PartitionConfig change = PartitionConfig.of(3, WorkerSet.of(1, 2, 3)).beginChange(WorkerSet.of(1, 2, 4));
+        events.onElected(3, BALLOT, change);
+        events.onVerified(3, BALLOT);
+        assertEquals(Map.of(), events.syncedEpochs());
+
+        events.onSynced(3, BALLOT);
+        Ballot next = Ballot.of(5, 1, 1);
+        events.onBallotRenewed(3, BALLOT, next, true);
+        events.onElected(3, next, change.withNextEpoch());
+        assertEquals(Map.of(3, 4), events.syncedEpochs());
+    }
+
+    @Test
+    void logsAndCountsDamage() {
+        events.onScrubDifference(3, Bytes.utf8("a\nb"), 2);
+        events.onLeaderDamaged(3, Bytes.utf8("a\nb"));
+
+        assertEquals(List.of(3), damaged);
+        assertEquals(1, counters.scrubDifferences().sum());
+        assertEquals(1, counters.damagedPartitions().sum());
+        assertEquals(
+                2,
+                lines.list.stream()
+                        .filter(line -> line.getFormattedMessage().contains("\"a\\nb\""))
+                        .count());
     }
 
     @Test

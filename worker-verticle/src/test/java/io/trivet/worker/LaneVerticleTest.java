@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.scheduler.NodeClock;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.AdminCommandHandler;
 import io.trivet.server.GatewayServer;
@@ -46,6 +47,7 @@ class LaneVerticleTest {
             ClusterMembership membership = new ClusterMembership(
                     vertx,
                     VertxScheduler.forCurrentEventLoop(vertx),
+                    new NodeClock(System::currentTimeMillis, () -> 0),
                     settings.server().name(),
                     settings.server().cluster(),
                     (code, reason) -> {});
@@ -72,6 +74,7 @@ class LaneVerticleTest {
                             new LaneEvents(
                                     new LaneEvents.Counters(),
                                     new WatchFeed(scheduler, settings.watchLimits()),
+                                    partition -> {},
                                     failure -> {})),
                     report -> {},
                     () -> {

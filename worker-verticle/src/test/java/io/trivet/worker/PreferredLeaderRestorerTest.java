@@ -9,6 +9,7 @@ import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Impairments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,8 @@ final class PreferredLeaderRestorerTest {
     private ClusterMap map = MembershipSamples.map(6);
     private Set<Integer> led = Set.of(0, 1, 2, 3, 4, 5);
     private long incarnation = 1;
+    private Impairments own = Impairments.NONE;
+    private Impairments ofZero = Impairments.NONE;
 
     private Heartbeat heartbeat(long mapVersion) {
         Heartbeat sample = MembershipSamples.worker(zero, 0, 1, mapVersion, Map.of());
@@ -34,14 +37,14 @@ final class PreferredLeaderRestorerTest {
                 sample.cluster(),
                 Optional.of(MembershipSamples.lineage(0, incarnation, 0)),
                 mapVersion,
-                sample.partitions(),
+                new Heartbeat.PartitionReport(Map.of(), Map.of(), 0, 0, ofZero),
                 sample.store(),
                 0,
                 0);
     }
 
     private List<Integer> due(Set<Integer> led) {
-        return restorer.dueTransfers(1, map, led, here.scheduler().nowMillis()).stream()
+        return restorer.dueTransfers(1, own, map, led, here.scheduler().nowMillis()).stream()
                 .map(PreferredLeaderRestorer.Transfer::partition)
                 .toList();
     }
@@ -61,6 +64,32 @@ final class PreferredLeaderRestorerTest {
         assertEquals(List.of(), due(Set.of(0, 1, 3)));
         pass(500, 1);
         assertEquals(List.of(0, 3), due(Set.of(0, 1, 3)));
+    }
+
+    @Test
+    void anImpairedWorkerGivesAwayTheAffectedPartitions() {
+        pass(2_000, 1);
+        own = new Impairments(false, Set.of(4));
+        assertEquals(List.of(4), due(Set.of(1, 4)));
+        own = new Impairments(true, Set.of());
+        assertEquals(List.of(1, 4), due(Set.of(1, 4)));
+    }
+
+    @Test
+    void anImpairedWorkerGetsNoAffectedPartition() {
+        ofZero = new Impairments(false, Set.of(0));
+        pass(2_000, 1);
+        assertEquals(List.of(3), due(Set.of(0, 3)));
+    }
+
+    @Test
+    void anImpairedWorkerKeepsLeadingIfTheOthersAreImpairedOrDown() {
+        own = new Impairments(true, Set.of());
+        ofZero = new Impairments(false, Set.of(1));
+        pass(2_000, 1);
+        assertEquals(List.of(4), due(Set.of(1, 4)));
+        network.advance(2_001);
+        assertEquals(List.of(), due(Set.of(1, 4)));
     }
 
     @Test
@@ -190,6 +219,6 @@ final class PreferredLeaderRestorerTest {
 
         assertEquals(
                 List.of(new PreferredLeaderRestorer.Transfer(2, 0)),
-                restorer.dueTransfers(1, zoned, Set.of(2), here.scheduler().nowMillis()));
+                restorer.dueTransfers(1, own, zoned, Set.of(2), here.scheduler().nowMillis()));
     }
 }

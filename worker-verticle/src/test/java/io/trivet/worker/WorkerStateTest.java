@@ -10,6 +10,7 @@ import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.Impairments;
 import io.trivet.worker.store.PostgresStore;
 import io.trivet.worker.store.WorkerDatabase;
 import java.util.List;
@@ -108,8 +109,8 @@ final class WorkerStateTest {
         workerState.updateLane(1, healthy(3));
         workerState.updateLane(1, healthy(1));
         assertEquals(
-                new PartitionReport(Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10),
-                workerState.leadershipReport());
+                new PartitionReport(Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10, Impairments.NONE),
+                workerState.leadershipReport(Impairments.NONE));
         assertEquals(Set.of(0, 1), workerState.ledPartitions());
     }
 

@@ -2,6 +2,7 @@ package io.trivet.membership;
 
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Impairments;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -34,6 +35,10 @@ public record NodeInfo(Heartbeat heartbeat, long firstSeenMillis, long lastSeenM
 
     public Heartbeat.Role role() {
         return heartbeat.node().role();
+    }
+
+    public Impairments impairments() {
+        return heartbeat.partitions().impairments();
     }
 
     public String address(String endpoint) {

@@ -72,6 +72,13 @@ public final class NodeList {
                 .isPresent();
     }
 
+    /** Whether another live worker reports a healthy database and a right clock. */
+    public boolean hasSoundWorkerBesides(String name) {
+        return liveNodes().stream()
+                .filter(node -> !node.name().equals(name) && !node.impairments().wrongClock())
+                .anyMatch(node -> node.heartbeat().node().number().stream().anyMatch(this::canLead));
+    }
+
     /** Whether the worker's last heartbeat announced its shutdown. */
     public boolean isLeaving(int worker) {
         return snapshot.worker(worker)

@@ -10,6 +10,7 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.Impairments;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -44,7 +45,7 @@ final class LostWorkerDetectorTest {
                 Optional.of(new Heartbeat.Cluster(MembershipSamples.CLUSTER, 1)),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 1,
-                new PartitionReport(Map.of(), synced, 0, 0),
+                new PartitionReport(Map.of(), synced, 0, 0, Impairments.NONE),
                 new StoreReport(status, "", 0, 0, 0),
                 0,
                 0);

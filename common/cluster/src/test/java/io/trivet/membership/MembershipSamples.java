@@ -17,6 +17,7 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.StoreReport;
+import io.trivet.transport.message.Impairments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +78,7 @@ public final class MembershipSamples {
                 mapVersion > 0 ? Optional.of(new Heartbeat.Cluster(CLUSTER, 1)) : Optional.empty(),
                 Optional.of(lineage(number, 1, 0)),
                 mapVersion,
-                new PartitionReport(leads, Map.of(), 0, 0),
+                new PartitionReport(leads, Map.of(), 0, 0, Impairments.NONE),
                 StoreReport.NONE,
                 0,
                 0);

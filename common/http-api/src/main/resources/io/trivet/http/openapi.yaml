@@ -2726,6 +2726,7 @@ components:
         highest_cluster_version: { type: integer, description: The highest cluster version that the release supports }
         map_version: { type: integer, description: The newest cluster map that the node has seen }
         leaving: { type: boolean, description: Present once the node has been asked to leave or to stop }
+        impairment: { type: string, description: "Present while the worker avoids leading; names the reason, such as a wrong clock" }
         number:
           type: integer
           description: The number in the cluster map. Only workers have this field and the following ones.

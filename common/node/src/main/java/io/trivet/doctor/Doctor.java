@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -33,6 +34,7 @@ public final class Doctor {
 
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
+    private final LongSupplier systemClock;
     private final NodeList nodeList;
     private final ClusterInfo cluster;
     private final InventorySource inventory;
@@ -48,17 +50,19 @@ public final class Doctor {
     public Doctor(
             RpcEndpoint endpoint,
             Scheduler scheduler,
+            LongSupplier systemClock,
             NodeList nodeList,
             ClusterInfo cluster,
             Predicate<String> isRelayed,
             InventorySource inventory) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
+        this.systemClock = systemClock;
         this.nodeList = nodeList;
         this.cluster = cluster;
         this.inventory = inventory;
         this.startMillis = scheduler.nowMillis();
-        this.probe = new LinkProbe(endpoint, scheduler, isRelayed);
+        this.probe = new LinkProbe(endpoint, scheduler, systemClock, isRelayed);
         this.sameServer = new SameServerWarning(this, scheduler, nodeList, cluster);
         this.facts = new CachedResult<>(scheduler, this::measure);
         this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
@@ -90,7 +94,7 @@ public final class Doctor {
             return Future.succeededFuture(new RpcResponse.Inventory(ownInventory(false)));
         }
         return request instanceof RpcRequest.GetClock
-                ? Future.succeededFuture(new RpcResponse.Clock(scheduler.wallClockMillis()))
+                ? Future.succeededFuture(new RpcResponse.Clock(systemClock.getAsLong()))
                 : ownFacts().map(RpcResponse.Facts::new);
     }
 

@@ -11,11 +11,12 @@ import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Measures the round trip to another node and the difference between the two clocks, as NTP does. */
-record LinkProbe(RpcEndpoint endpoint, Scheduler scheduler, Predicate<String> isRelayed) {
+record LinkProbe(RpcEndpoint endpoint, Scheduler scheduler, LongSupplier systemClock, Predicate<String> isRelayed) {
     static final long TIMEOUT_MILLIS = 1_000;
 
     /** The fastest round trip has waited least for a busy event loop. */
@@ -42,10 +43,10 @@ record LinkProbe(RpcEndpoint endpoint, Scheduler scheduler, Predicate<String> is
         String address = node.address(EventBusAddresses.MAIN_ENDPOINT);
         boolean relayed = isRelayed.test(address);
         long sentAtNanos = System.nanoTime();
-        long sentAtMillis = scheduler.wallClockMillis();
+        long sentAtMillis = systemClock.getAsLong();
         return endpoint.send(address, new RpcRequest.GetClock(), timeoutMillis).map(response -> {
             long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sentAtNanos);
-            long halfway = (sentAtMillis + scheduler.wallClockMillis()) / 2;
+            long halfway = (sentAtMillis + systemClock.getAsLong()) / 2;
             return new Link(node.name(), micros, relayed, ((RpcResponse.Clock) response).wallClockMillis() - halfway);
         });
     }

@@ -148,7 +148,7 @@ record NetworkChecks(Examination found) {
                         Math.abs(ahead) / 1_000.0,
                         ahead > 0 ? "ahead of" : "behind",
                         median.to()),
-                "Keys expire early or late, and a lock can expire while its holder still relies on it.",
+                "Keys and locks can expire early or late, unless the node can use the time of a majority.",
                 "Run NTP on all machines, for example chrony. \"timedatectl\" shows whether a clock is synchronized."));
     }
 }

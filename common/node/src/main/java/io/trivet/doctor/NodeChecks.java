@@ -35,6 +35,12 @@ record NodeChecks(Examination found) {
                         node.node().name() + " is shutting down.",
                         "It still stores any replicas, but it has handed over its other duties and is not ready.",
                         "Restart it."));
+            } else if (!node.impairment().isEmpty()) {
+                findings.add(new Finding(
+                        WARNING,
+                        node.node().name() + " avoids leading, because " + node.impairment() + ".",
+                        "It still stores its replicas, and leads if no other worker can.",
+                        "Read its log, and see \"A worker avoids leading\" in docs/how-to/troubleshoot.md."));
             }
         }
         int workers = found.workers().size();

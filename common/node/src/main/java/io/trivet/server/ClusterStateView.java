@@ -175,7 +175,8 @@ final class ClusterStateView implements ClusterInfo {
                 availability.health(silenceMillis),
                 silenceMillis,
                 stats(heartbeat, availability.health(silenceMillis) == NodeHealth.DOWN),
-                node.role() == Heartbeat.Role.CONTROLLER || heartbeat.eligibleForMillis() > 0);
+                node.role() == Heartbeat.Role.CONTROLLER || heartbeat.eligibleForMillis() > 0,
+                info.impairments().describe());
     }
 
     private long silenceMillis(NodeInfo info) {

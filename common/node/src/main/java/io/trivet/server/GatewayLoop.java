@@ -101,7 +101,7 @@ public final class GatewayLoop {
         this.backend = createBackend(scheduler, endpoint, leaders);
         this.api = new HttpApi(
                 vertx,
-                VertxScheduler.forCurrentEventLoop(vertx),
+                VertxScheduler.forCurrentEventLoop(vertx, node.membership.clock()),
                 backend,
                 new WatchService(
                         this::watch, ReadinessMonitor.start(scheduler, node.telemetry, watchHub), watch.backlogBytes()),

@@ -37,6 +37,10 @@ public final class ServerMetrics {
                 "cluster.relayed.nodes",
                 "Nodes that this node reaches only through a third node",
                 membership.relays()::relayedNodes);
+        metrics.gauge(
+                "clock.error.seconds",
+                "Time by which this machine's clock is ahead of the time that the node uses instead; normally 0",
+                () -> membership.clock().errorMillis() / 1_000.0);
         registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
     }

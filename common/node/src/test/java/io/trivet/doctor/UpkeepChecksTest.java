@@ -39,7 +39,7 @@ final class UpkeepChecksTest {
             metrics = new Metrics(name);
             settings = JsonObject.of("NAME", name);
             NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), "", "", Release.OWN);
-            status = new NodeStatus(node, NodeStatus.Role.WORKER, NodeHealth.UP, 0, NodeStatus.Stats.UNKNOWN, true);
+            status = new NodeStatus(node, NodeStatus.Role.WORKER, NodeHealth.UP, 0, NodeStatus.Stats.UNKNOWN, true, "");
         }
 
         void gauge(String name, double value, String... labels) {

@@ -44,7 +44,14 @@ final class DoctorTest {
                     node.nodeList(), maps, fixture.availability, "w" + number, Heartbeat.Role.WORKER);
             InventorySource inventory =
                     new InventorySource(new Metrics("w" + number), List.of(), () -> "file" + index / 2);
-            doctors.add(new Doctor(endpoint, node.scheduler(), node.nodeList(), cluster, address -> false, inventory));
+            doctors.add(new Doctor(
+                    endpoint,
+                    node.scheduler(),
+                    node.scheduler()::wallClockMillis,
+                    node.nodeList(),
+                    cluster,
+                    address -> false,
+                    inventory));
             doctors.get(index).includePostgres(() -> query("server" + index / 2));
         }
     }

@@ -10,6 +10,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.scheduler.NodeClock;
 import io.trivet.settings.Configuration;
 import io.trivet.transport.cluster.ClusterTestPorts;
 import io.vertx.core.Future;
@@ -62,7 +63,13 @@ final class GatewayServerTest {
         JsonObject json = JsonObject.of(
                 "NAME", "w0", "CLUSTER_PORT", port, "SEED_NODES", "127.0.0.1:" + port, "EVICT_AFTER", "60s");
         ServerSettings settings = ServerSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
-        membership = new ClusterMembership(vertx, scheduler, "w0", settings.cluster(), (code, reason) -> {});
+        membership = new ClusterMembership(
+                vertx,
+                scheduler,
+                new NodeClock(scheduler::wallClockMillis, scheduler::nowMillis),
+                "w0",
+                settings.cluster(),
+                (code, reason) -> {});
         server = new GatewayServer(
                 vertx,
                 settings,

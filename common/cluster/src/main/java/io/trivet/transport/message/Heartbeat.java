@@ -73,13 +73,15 @@ public record Heartbeat(
      * @param syncedEpochs by partition, the epoch in which all joining replicas have received all rows
      * @param verifiedCount the number of partitions whose stored rows the leader has verified
      * @param missedWrites the number of keys that some replica is known to have missed
+     * @param impairments always none before cluster version 3
      */
     public record PartitionReport(
             Map<Integer, Ballot> leaderBallots,
             Map<Integer, Integer> syncedEpochs,
             int verifiedCount,
-            int missedWrites) {
-        public static final PartitionReport NONE = new PartitionReport(Map.of(), Map.of(), 0, 0);
+            int missedWrites,
+            Impairments impairments) {
+        public static final PartitionReport NONE = new PartitionReport(Map.of(), Map.of(), 0, 0, Impairments.NONE);
     }
 
     /** The health of a worker's database. {@code LEAVING} means that the worker is stopping and no longer leads. */

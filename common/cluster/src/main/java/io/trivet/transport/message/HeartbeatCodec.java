@@ -17,10 +17,13 @@ import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Encodes heartbeats and database lineages. */
 public final class HeartbeatCodec {
     private static final int FORMAT = 1;
+    private static final int FORMAT_WITH_IMPAIRMENTS = 2;
 
     private static final List<Role> ROLES = List.of(Role.WORKER, Role.CONTROLLER);
     private static final List<Status> STATUSES =
@@ -38,7 +41,7 @@ public final class HeartbeatCodec {
     public static Buffer encode(Heartbeat heartbeat) {
         ByteWriter out = new ByteWriter();
         writeHeader(out, heartbeat.header());
-        out.writeByte(FORMAT);
+        writeFormat(out, heartbeat.partitions().impairments());
         writeNode(out, heartbeat.node());
         out.writeOptional(heartbeat.lineage(), HeartbeatCodec::writeLineage);
         out.writeVarint(heartbeat.mapVersion());
@@ -53,13 +56,13 @@ public final class HeartbeatCodec {
     public static Heartbeat decode(Buffer body) {
         ByteReader in = new ByteReader(body.getBytes());
         Header header = readHeader(in);
-        require(in.readByte() == FORMAT, "unknown heartbeat format");
+        Impairments impairments = readFormat(in);
         Heartbeat heartbeat = new Heartbeat(
                 readNode(in, header),
                 header.cluster(),
                 in.readOptional(HeartbeatCodec::readLineage),
                 in.readVarint(),
-                readPartitionReport(in),
+                readPartitionReport(in, impairments),
                 readStoreReport(in),
                 in.readVarint(),
                 in.readVarint());
@@ -88,6 +91,24 @@ public final class HeartbeatCodec {
                 in.readString(),
                 new Release(in.readString(), in.readVarint(Integer.MAX_VALUE), in.readVarint(Integer.MAX_VALUE)),
                 in.readOptional(from -> new Cluster(from.readUuid(), from.readVarint(Integer.MAX_VALUE))));
+    }
+
+    private static void writeFormat(ByteWriter out, Impairments impairments) {
+        if (impairments.equals(Impairments.NONE)) {
+            out.writeByte(FORMAT);
+        } else {
+            out.writeByte(FORMAT_WITH_IMPAIRMENTS);
+            out.writeBoolean(impairments.wrongClock());
+            out.writeList(new TreeSet<>(impairments.damagedPartitions()), ByteWriter::writePartition);
+        }
+    }
+
+    private static Impairments readFormat(ByteReader in) {
+        int format = in.readByte();
+        require(format == FORMAT || format == FORMAT_WITH_IMPAIRMENTS, "unknown heartbeat format");
+        return format == FORMAT
+                ? Impairments.NONE
+                : new Impairments(in.readBoolean(), Set.copyOf(in.readList(1, ByteReader::readPartition)));
     }
 
     private static void writeNode(ByteWriter out, Node node) {
@@ -123,12 +144,13 @@ public final class HeartbeatCodec {
         out.writeVarint(report.missedWrites());
     }
 
-    private static PartitionReport readPartitionReport(ByteReader in) {
+    private static PartitionReport readPartitionReport(ByteReader in, Impairments impairments) {
         return new PartitionReport(
                 in.readMap(ByteReader::readPartition, ByteReader::readBallot),
                 in.readMap(ByteReader::readPartition, each -> each.readVarint(Integer.MAX_VALUE)),
                 in.readVarint(Integer.MAX_VALUE),
-                in.readVarint(Integer.MAX_VALUE));
+                in.readVarint(Integer.MAX_VALUE),
+                impairments);
     }
 
     private static void writeStoreReport(ByteWriter out, StoreReport store) {

@@ -112,7 +112,7 @@ class HeartbeatCodecTest {
             leads.put(samples.partition(), samples.ballot());
             synced.put(samples.partition(), samples.natural());
         }
-        return new PartitionReport(leads, synced, samples.natural(), samples.natural());
+        return new PartitionReport(leads, synced, samples.natural(), samples.natural(), Impairments.NONE);
     }
 
     private StoreReport store() {

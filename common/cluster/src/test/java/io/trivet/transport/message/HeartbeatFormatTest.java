@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +32,25 @@ final class HeartbeatFormatTest {
         file.verify(Heartbeat.class);
     }
 
+    @Test
+    void impairments() throws IOException {
+        SampleFile file = new SampleFile(3, "heartbeats");
+        Impairments all = new Impairments(true, Set.of(5, 300));
+        file.add(FORMAT, "impaired", heartbeat(Heartbeat.Role.WORKER, Heartbeat.Status.HEALTHY, all));
+        file.verify();
+    }
+
     private static Heartbeat heartbeat(Heartbeat.Role role, Heartbeat.Status status) {
+        return heartbeat(role, status, Impairments.NONE);
+    }
+
+    private static Heartbeat heartbeat(Heartbeat.Role role, Heartbeat.Status status, Impairments impairments) {
         return new Heartbeat(
                 new Heartbeat.Node(role, "w1", "session", OptionalInt.of(3), 2, "http://w1:8000", "east", RELEASE),
                 Optional.of(new Heartbeat.Cluster(new UUID(1, 2), 1)),
                 Optional.of(LINEAGE),
                 40,
-                new Heartbeat.PartitionReport(Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8),
+                new Heartbeat.PartitionReport(Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8, impairments),
                 new Heartbeat.StoreReport(status, "reason", 900, 10, 11),
                 12,
                 13);

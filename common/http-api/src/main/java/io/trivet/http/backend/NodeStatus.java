@@ -13,13 +13,20 @@ import java.util.OptionalInt;
  *
  * @param heartbeatAgeMillis 0 for this node, {@link #NEVER_HEARD} if no heartbeat has arrived
  * @param runsController also true for a worker with both roles, until it leaves
+ * @param impairment the reason why the worker avoids leading, or an empty text
  */
 public record NodeStatus(
-        Node node, Role role, NodeHealth health, long heartbeatAgeMillis, Stats stats, boolean runsController) {
+        Node node,
+        Role role,
+        NodeHealth health,
+        long heartbeatAgeMillis,
+        Stats stats,
+        boolean runsController,
+        String impairment) {
     public static final long NEVER_HEARD = -1;
 
     public NodeStatus(Node node, Role role, NodeHealth health, long heartbeatAgeMillis, Stats stats) {
-        this(node, role, health, heartbeatAgeMillis, stats, role == Role.CONTROLLER);
+        this(node, role, health, heartbeatAgeMillis, stats, role == Role.CONTROLLER, "");
     }
 
     /** Tells from these nodes how far an upgrade has come. */

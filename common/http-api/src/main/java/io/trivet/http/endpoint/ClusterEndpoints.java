@@ -162,6 +162,9 @@ public final class ClusterEndpoints {
         if (status.stats().database().equals(NodeStatus.Stats.LEAVING)) {
             json.put("leaving", true);
         }
+        if (!status.impairment().isEmpty()) {
+            json.put("impairment", status.impairment());
+        }
         if (!node.release().equals(Release.UNKNOWN)) {
             json.put("lowest_cluster_version", node.release().lowest())
                     .put("highest_cluster_version", node.release().highest());

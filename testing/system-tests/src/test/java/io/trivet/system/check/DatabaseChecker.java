@@ -133,6 +133,27 @@ public final class DatabaseChecker {
         void read(String worker, Row row);
     }
 
+    /** Waits until a failover no longer compares any key. */
+    public void awaitSettledRows() {
+        String unsettled = "select from unsettled union all select from written_keys where 0 <= any (partitions)";
+        TimedWait.until("waiting for all rows to settle", TIMEOUT, () -> {
+            List<String> workers = new ArrayList<>();
+            queryAll(unsettled, Tuple.tuple(), (worker, row) -> workers.add(worker));
+            return workers.stream().findAny();
+        });
+    }
+
+    /** Removes every twentieth row behind the back of a worker, as a page of zeros does. */
+    public void loseRows(String worker) {
+        String delete = "delete from rows where partition >= 0 and digest % 20 = 0";
+        Waits.await(
+                "losing rows",
+                TIMEOUT,
+                withConnection(
+                        cluster.postgresOf(worker),
+                        connection -> connection.query(delete).execute()));
+    }
+
     private void queryAll(String query, Tuple parameters, Reader reader) {
         List<String> workers = cluster.workersWithData();
         List<Future<RowSet<Row>>> answers = workers.stream()

@@ -1,0 +1,31 @@
+package io.trivet.transport.message;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The reasons why other workers should lead instead of this worker. An impaired worker still votes. It also leads
+ * whenever no other replica can, so an impairment never leaves a partition without a leader.
+ *
+ * @param damagedPartitions the partitions in which the worker has recently found that it had lost a row
+ */
+public record Impairments(boolean wrongClock, Set<Integer> damagedPartitions) {
+    public static final Impairments NONE = new Impairments(false, Set.of());
+
+    public boolean affect(int partition) {
+        return wrongClock || damagedPartitions.contains(partition);
+    }
+
+    /** Returns the reasons for an operator, or an empty text. */
+    public String describe() {
+        List<String> reasons = new ArrayList<>();
+        if (wrongClock) {
+            reasons.add("its clock is wrong");
+        }
+        if (!damagedPartitions.isEmpty()) {
+            reasons.add("its database has lost rows in " + damagedPartitions.size() + " of its partitions");
+        }
+        return String.join(", and ", reasons);
+    }
+}

@@ -1,0 +1,115 @@
+package io.trivet.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.fixture.Waits;
+import io.trivet.local.TlsMode;
+import io.trivet.system.cluster.ClockOffset;
+import io.trivet.system.cluster.LocalCliDriver;
+import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.PatchedLauncher;
+import io.trivet.system.cluster.TestHttpClient;
+import io.trivet.system.load.BulkKeys;
+import io.trivet.system.support.TimedWait;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Gives w1 a wrong clock, and then a damaged database. It must give up leading both times, and harm no key. */
+class ImpairedWorkerIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final int PARTITIONS = 3;
+    private static final int EXPIRING_KEYS = 30;
+    private static final int TWO_HOURS = 7_200;
+
+    private ClusterFixture fixture;
+    private LocalTestCluster cluster;
+
+    @BeforeEach
+    void open() throws IOException {
+        cluster = new LocalTestCluster(1, 3, PatchedLauncher.command(List.of(ClockOffset.PATCH)), true, TlsMode.OFF);
+        fixture = new ClusterFixture(cluster, Path.of("target", "impaired-logs"));
+        LocalCliDriver.addSettings(cluster.data(), JsonObject.of("c1", JsonObject.of("PARTITIONS", PARTITIONS)));
+    }
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    @Test
+    void anImpairedWorkerGivesUpLeading() throws IOException {
+        fixture.run(() -> {
+            fixture.start("Starting a new cluster in " + cluster.location());
+            fixture.writeThroughEveryNode();
+            survivesAWrongClock();
+            survivesLostRows();
+        });
+    }
+
+    private void survivesAWrongClock() {
+        awaitW1("", 1);
+        sendToExpiringKeys(HttpMethod.PUT, "?ttl=1h", 201);
+
+        cluster.clocks().orElseThrow().accept("w1", TWO_HOURS);
+        sendToExpiringKeys(HttpMethod.GET, "", 200);
+        awaitW1("its clock is wrong", 0);
+        assertEquals(503, send(HttpMethod.GET, "/health/ready").status());
+        assertTrue(send(HttpMethod.GET, "/v1/diagnosis").content().contains("w1 avoids leading"));
+
+        cluster.killDirectly("w3");
+        sendToExpiringKeys(HttpMethod.PUT, "?ttl=1h", 200);
+        fixture.log("w1 still votes.");
+        cluster.run("start", "w3");
+
+        cluster.clocks().orElseThrow().accept("w1", 0);
+        awaitW1("", 1);
+        assertEquals(200, send(HttpMethod.GET, "/health/ready").status());
+    }
+
+    private void survivesLostRows() {
+        fixture.databases().awaitSettledRows();
+        // The handovers have emptied the cache of w1, so it must read these keys from its database.
+        fixture.databases().loseRows("w1");
+
+        awaitW1("its database has lost rows", 0);
+        fixture.databases()
+                .awaitThreeReplicas(BulkKeys.PREFIX, fixture.bulkKeys().values());
+        fixture.log("No key was lost: read %s.", fixture.bulkKeys().read());
+    }
+
+    private void awaitW1(String impairment, int leaderships) {
+        TimedWait.until(
+                "waiting for the state of w1",
+                TIMEOUT,
+                () -> fixture.inspector().get("/v1/workers").getJsonArray("workers").stream()
+                        .map(JsonObject.class::cast)
+                        .filter(worker -> worker.getString("name").equals("w1"))
+                        .filter(w1 -> !w1.getString("impairment", "").startsWith(impairment)
+                                || w1.getInteger("leader_count", -1) != leaderships)
+                        .map(JsonObject::encode)
+                        .findAny());
+        fixture.log("w1 leads %d partitions. %s", leaderships, impairment);
+    }
+
+    private void sendToExpiringKeys(HttpMethod method, String query, int status) {
+        for (int i = 0; i < EXPIRING_KEYS; i++) {
+            TestHttpClient.Answer answer = send(method, "/v1/kv/expiring" + i + query);
+            assertEquals(status, answer.status(), answer.content());
+        }
+    }
+
+    private TestHttpClient.Answer send(HttpMethod method, String path) {
+        TestHttpClient.Request request = new TestHttpClient.Request(method, path, Map.of(), "");
+        return Waits.await(
+                path, TIMEOUT, fixture.loop().submit(() -> fixture.http().send(cluster.node("w1"), request)));
+    }
+}
