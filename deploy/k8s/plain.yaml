@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "642fa675-bada-339c-b919-eda608b69e48"
+        trivet.io/spec-hash: "b863cb51-c6f1-3227-8b6a-b1797052176e"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"

@@ -26,7 +26,6 @@ import io.trivet.system.upgrade.StoredKeys;
 import io.trivet.system.upgrade.UnretriedCalls;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,20 +107,17 @@ class LastReleaseIT {
         steps.upgrade("w1");
         steps.refuseFinalization("w2");
         checkOldFeatures();
-        features.assertRefused();
-        writeUnderLock(next, "w1", "");
-        writeUnderLock(next, "w2", "");
-        writeUnderLock(previous, "w1", "");
+        features.assertServed();
+        checkFencingNumbers();
+        addUser(next, "during", "--cluster");
         steps.upgrade("c1", "w2", "w3");
-        features.assertRefused();
-        RollingUpgrade.assertFails("Run 'trivet upgrade finalize'", () -> addUser(next, "later", "--cluster"));
 
         steps.finalizeUpgrade(VERSION);
         steps.refusePreviousRelease("w2", VERSION, "");
         steps.refusePreviousRelease("c1", VERSION, "");
         assertAll(
-                this::useNewFeatures,
-                this::storeUser,
+                this::checkFencingNumbers,
+                () -> addUser(previous, "later", "--cluster"),
                 this::checkOldFeatures,
                 this::stopLoad,
                 this::restoreBackup,
@@ -202,26 +198,11 @@ class LastReleaseIT {
         client.trivet(cluster, node, "lock", "upgrade", "--", "sh", "-c", write, client.command());
     }
 
-    private void useNewFeatures() {
-        features.assertServed();
+    private void checkFencingNumbers() {
         writeUnderLock(previous, "w1", "");
         writeUnderLock(next, "w1", "");
+        writeUnderLock(next, "w2", "");
         RollingUpgrade.assertFails("exited with code 4", () -> writeUnderLock(next, "w1", "0"));
-    }
-
-    /** Follows docs/reference/users.md. */
-    private void storeUser() throws IOException {
-        JsonObject file = new JsonObject(Files.readString(usersFile()));
-        file.getJsonArray("users").stream()
-                .map(JsonObject.class::cast)
-                .filter(user -> user.getString("role").equals("operator"))
-                .forEach(user -> user.put("emergency", true));
-        Files.writeString(usersFile(), file.encode());
-        for (NodeUnderTest node : cluster.nodes()) {
-            Waits.awaitInCluster(
-                    () -> operator.expect(200, node, "GET /v1/users").text().contains("emergency"));
-        }
-        addUser(next, "later", "--cluster");
     }
 
     private void stopLoad() {

@@ -9,7 +9,8 @@ final class UpgradeMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "U1: the next map forgets the cluster version",
-                    in("ClusterMapBuilder").replace("base.clusterVersion()", "1")),
+                    in("ClusterMapBuilder")
+                            .replace("base.clusterVersion()", "io.trivet.core.upgrade.Release.OWN.highest()")),
             Mutant.of(
                     "U2: a finalization ignores older nodes",
                     in("UpgradePlanner").replace("!node.release.fits(target)", "false")),

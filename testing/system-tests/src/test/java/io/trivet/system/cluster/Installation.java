@@ -21,8 +21,8 @@ public record Installation(Path directory) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /** Release 1.0.0. */
-    private static final String RELEASED_COMMIT = "07c4b4d8";
+    /** Release 1.1.0. */
+    private static final String RELEASED_COMMIT = "228891f3";
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 

@@ -11,7 +11,4 @@ public interface NodeLoad {
 
     /** Waits until every client has completed requests that started after this call. */
     void awaitServed();
-
-    /** Waits as the upgrade guide demands between leaving and stopping, while a node runs 1.0.0. */
-    default void awaitHandover() {}
 }

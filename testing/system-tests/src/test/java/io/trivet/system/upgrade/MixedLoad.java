@@ -116,16 +116,6 @@ public final class MixedLoad implements NodeLoad, AutoCloseable {
         }));
     }
 
-    /** A list needs verified leaders. In 1.0.0, a verification stalls if one of its replicas stops. */
-    @Override
-    public void awaitHandover() {
-        for (NodeUnderTest node : clients.keySet()) {
-            if (calls.expect(200, node, "GET /v1/cluster").text().contains("\"1.0.0\"")) {
-                calls.expect(200, node, "GET /v1/kv?limit=1&prefix=shared/");
-            }
-        }
-    }
-
     /** The load must be stopped. */
     public void assertNothingLost(TrivetClient client) {
         assertWholeTransfers(client);

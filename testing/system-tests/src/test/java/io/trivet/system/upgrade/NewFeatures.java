@@ -8,13 +8,13 @@ import io.trivet.system.sites.SiteUnderTest;
 import java.util.List;
 import java.util.Map;
 
-/** The requests that need the finalization. They use a shared prefix, so that their rows reach the other site. */
+/** The requests of the newest features. They use a shared prefix, so that their rows reach the other site. */
 public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTest consul) {
     private static final String PREFIX = "home/new/";
     private static final String LIST = "GET /v1/kv?prefix=home/new/";
     private static final String DECREMENT = "{'operations':[{'op':'increment','key':'home/new/a','by':-1,'min':0}]}";
 
-    /** @param answer a part of the response after the finalization */
+    /** @param answer a part of the response */
     private record Feature(NodeUnderTest port, String request, String answer) {}
 
     private List<Feature> all() {
@@ -35,16 +35,6 @@ public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTes
 
     public void prepare() {
         List.of("a", "b/1", "c").forEach(key -> calls.expect(201, node, "PUT /v1/kv/" + PREFIX + key + " 3"));
-    }
-
-    public void assertRefused() {
-        for (Feature feature : all()) {
-            // Consul's API reports an unavailable cluster with 500. A batch has a status for each operation.
-            int status = feature.port.equals(consul) ? 500 : feature.request.contains("/batch") ? 200 : 409;
-            String text = calls.expect(status, feature.port, feature.request).text();
-            assertTrue(status == 500 || text.contains("\"status\":409"), feature + ": " + text);
-            assertTrue(text.contains("Nothing was changed. Run 'trivet upgrade finalize'."), feature + ": " + text);
-        }
     }
 
     public void assertServed() {

@@ -52,7 +52,6 @@ public record RollingUpgrade(
                 () -> Optional.of(operator.send(node, "POST /v1/leave"))
                         .filter(response -> response.status() != 204)
                         .map(Object::toString));
-        loads.forEach(NodeLoad::awaitHandover);
         return node;
     }
 
