@@ -15,8 +15,6 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.listing.LaneKeyListing;
-import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.upgrade.Release;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
@@ -55,9 +53,7 @@ final class LaneRpcHandler implements RpcHandler {
         } else if (request instanceof RpcRequest.Execute execution) {
             return execute(execution.request()).map(RpcResponse.Executed::new);
         } else if (request instanceof RpcRequest.ListKeys listing) {
-            int version = lane.map().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER);
-            boolean numbered = !listing.query().isPlain() || version >= Release.SECOND_CLUSTER_VERSION;
-            return keyListing.list(listing.query()).map(page -> new RpcResponse.KeyPage(page, numbered));
+            return keyListing.list(listing.query()).map(page -> new RpcResponse.KeyPage(page, true));
         } else if (request instanceof RpcRequest.Mark marking) {
             return keyListing.mark(marking.mark()).map(RpcResponse.Marked::new);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {

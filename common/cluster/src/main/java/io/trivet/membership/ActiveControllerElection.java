@@ -19,7 +19,7 @@ public final class ActiveControllerElection {
         List<NodeInfo> candidates = nodeList.liveNodes().stream()
                 .filter(node -> node.heartbeat().eligibleForMillis() > 0)
                 .toList();
-        // Separate controllers go first, because a node of 1.0.0 knows no others.
+        // Separate controllers go first, because all releases must choose the same controller.
         List<NodeInfo> separate = candidates.stream()
                 .filter(node -> node.role() == Role.CONTROLLER)
                 .toList();

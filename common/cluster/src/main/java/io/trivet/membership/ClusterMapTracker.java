@@ -2,6 +2,7 @@ package io.trivet.membership;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
@@ -49,6 +50,10 @@ public final class ClusterMapTracker {
 
     /** Adopts the map if it is newer and belongs to this cluster. Pass only maps that have been chosen. */
     public void offer(ClusterMap map) {
+        if (map.clusterVersion() < Release.OWN.lowest()) {
+            // This node cannot write the formats of that version. The HeartbeatFilter decides whether it must exit.
+            return;
+        }
         if (newest.isPresent() && !newest.get().clusterId().equals(map.clusterId())) {
             logForeignMap(map);
         } else if (map.version() > version()) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.fixture.FixedValues;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.vertx.core.Future;
@@ -39,6 +40,12 @@ final class ClusterMapTrackerTest {
         assertEquals(List.of(second), notified);
         assertEquals(Optional.of(second), maps.newest());
         assertEquals(second.version(), maps.version());
+    }
+
+    @Test
+    void ignoresTheMapOfAClusterThatHasSkippedAFinalization() {
+        maps.receivePublished(Buffer.buffer(ClusterMapCodec.encodeUpdate(FixedValues.withFirstClusterVersion(first))));
+        assertEquals(Optional.empty(), maps.newest());
     }
 
     @Test

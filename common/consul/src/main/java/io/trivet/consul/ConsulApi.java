@@ -7,6 +7,7 @@ import io.trivet.http.secure.Https;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
+import io.trivet.http.service.ClusterLookup;
 import io.trivet.settings.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -84,7 +85,7 @@ public final class ConsulApi {
 
     private Route.Endpoint checked(Route.Endpoint endpoint) {
         return request -> {
-            services.keys().requireFinalized("Consul's API");
+            ClusterLookup.requireMap(services.backend().cluster());
             if (!List.of("", DATACENTER).contains(request.query().get("dc").orElse(""))
                     || Stream.of("X-Consul-Namespace", "X-Consul-Partition").anyMatch(request.headers()::contains)) {
                 throw ConsulFields.invalid("Trivet has only the datacenter dc1, and no namespaces. Use key prefixes.");

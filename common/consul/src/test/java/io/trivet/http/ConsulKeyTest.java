@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.fixture.FixedValues;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
@@ -115,7 +114,5 @@ final class ConsulKeyTest extends ConsulFixture {
         get("kv/k?dc=other").is(400);
         get("kv/k?ns=other").is(400);
         put("txn", transaction(operation("delete-tree", "k"))).is(400);
-        server.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
-        assertTrue(get("kv/k").is(500).text().contains("trivet upgrade finalize"));
     }
 }

@@ -107,7 +107,7 @@ final class ApiRoutes {
         this.replication = new AcksAllWaiter(backend);
         this.parser = services.parser();
         this.homes = new HomeAdvice(backend);
-        this.transactions = new TransactionEndpoint(service, backend, parser, shared.transactions, homes);
+        this.transactions = new TransactionEndpoint(service, parser, shared.transactions, homes);
         this.sessions = new CausalSessions(backend, scheduler);
     }
 

@@ -1269,7 +1269,7 @@ paths:
       tags: [admin]
       operationId: replaceUsers
       summary: Replace the users of the cluster
-      description: Needs an operator with all keys, cluster version 2, and an emergency operator in `USERS_FILE`. You can safely repeat the request.
+      description: Needs an operator with all keys, and an emergency operator in `USERS_FILE`. You can safely repeat the request.
       parameters:
         - name: version
           in: query
@@ -2159,7 +2159,6 @@ components:
       description: |
         The sum would pass `min` or `max` (`limit-exceeded`), or the value or the sum is not a 64-bit decimal integer
         (`not-a-number`). Nothing was changed. If a counter at its limit expires, `Retry-After` says when.
-        Until the upgrade from 1.0 is finalized, `min` gets `upgrade-not-finalized`.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2183,7 +2182,7 @@ components:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     NotFinalized:
-      description: The request needs `trivet upgrade finalize`. Nothing was changed.
+      description: A node of release 1.1 needs `trivet upgrade finalize` for this request. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2366,7 +2365,7 @@ components:
         key: { type: string }
         version: { $ref: '#/components/schemas/Version' }
         etag: { $ref: '#/components/schemas/Etag' }
-        fencing_number: { type: integer, format: int64, description: Absent until the upgrade from 1.0 is finalized }
+        fencing_number: { type: integer, format: int64, description: Absent in a cluster of version 1 }
         size: { type: integer, description: The size of the value in bytes }
         type: { type: string }
         modified_at: { type: string, format: date-time }
@@ -2509,8 +2508,7 @@ components:
           minimum: 1
           description: >-
             The number of the acquisition. Always send it: without it, the condition also holds if a delayed request has
-            given the lease its lock again. A node of 1.0 rejects it, and other nodes ignore it until that upgrade is
-            finalized.
+            given the lease its lock again.
         prefix: { type: string, default: locks/, description: The prefix with which the lock was acquired }
     TransactionOperation:
       type: object

@@ -19,7 +19,6 @@ import io.trivet.auth.UserRole;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.StoredUsers;
-import io.trivet.fixture.FixedValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -129,8 +128,6 @@ final class ClusterUsersTest {
         put(7, json("ada", entry(OPERATOR).withTokens(List.of()))).is(400);
         put(7, json("ada", EMERGENCY)).is(400);
         put(7, json("ada", entry(CLIENT).withTokens(EMERGENCY.tokens()))).is(400);
-        server.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
-        assertTrue(put(7, json("client")).is(409).text().contains("finalize"));
         assertEquals(List.of(), server.cluster.commands);
     }
 

@@ -3,13 +3,9 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.FixedValues;
 import io.trivet.http.service.RequestFieldParser;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,11 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests counters, expiry and the parsing of durations. */
 class CounterAndTtlTest {
     private static final HttpTestServer SERVER = new HttpTestServer();
-
-    @AfterEach
-    void finalizeUpgrade() {
-        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
-    }
 
     @AfterAll
     static void close() {
@@ -123,17 +114,6 @@ class CounterAndTtlTest {
         SERVER.call("POST", "/v1/txn", body).is(400);
         SERVER.call("POST", "/v1/batch", body).is(400);
         SERVER.post("/v1/kv/n?increment=1&min=1&max=1").is(201);
-    }
-
-    @Test
-    void noLeaderGetsAMinimumBeforeTheUpgradeIsFinalized() {
-        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
-        String body = "{'operations':[{'op':'increment','key':'n','min':0}]}".replace('\'', '"');
-        SERVER.post("/v1/kv/n?increment=1&min=0").problem(409, "upgrade-not-finalized");
-        SERVER.call("POST", "/v1/txn", body).problem(409, "upgrade-not-finalized");
-        JsonObject batch = SERVER.call("POST", "/v1/batch", body).json();
-        assertEquals(409, batch.getJsonArray("results").getJsonObject(0).getInteger("status"));
-        SERVER.post("/v1/kv/n?increment=1").is(201);
     }
 
     @Test

@@ -9,13 +9,11 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.TestVersions;
 import io.trivet.core.sharing.Version;
-import io.trivet.fixture.FixedValues;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +34,6 @@ class ListKeysEndpointTest {
     void reset() {
         SERVER.reset();
         SERVER.backend.listable = true;
-        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
     }
 
     private static void store(int keys) {
@@ -170,15 +167,6 @@ class ListKeysEndpointTest {
         SERVER.delete("/v1/kv?prefix=k&start=200").problem(400, "malformed-parameter");
         SERVER.delete("/v1/kv?prefix=k&end=z").problem(400, "malformed-parameter");
         SERVER.get("/v1/kv/k100").is(200);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"consistency=snapshot", "start=a", "end=a", "reverse=true", "delimiter=/"})
-    void newOptionsNeedTheSecondClusterVersion(String query) {
-        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
-
-        SERVER.get("/v1/kv?" + query).problem(409, "upgrade-not-finalized");
-        SERVER.get("/v1/kv").is(200);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.fixture.FixedValues;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +35,6 @@ class TransactionEndpointTest {
     @BeforeEach
     void reset() {
         SERVER.reset();
-        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
     }
 
     private static String body(String conditions, String operations) {
@@ -153,12 +151,6 @@ class TransactionEndpointTest {
         SERVER.get("/v1/kv/n").hasBody("1");
     }
 
-    @Test
-    void noLeaderGetsAFencingNumberBeforeTheUpgradeIsFinalized() {
-        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
-        send(conditionOnLostGrant(), COUNT).is(200);
-    }
-
     private static String storeLargeValues(int count) {
         IntStream.range(0, count)
                 .forEach(
@@ -181,12 +173,6 @@ class TransactionEndpointTest {
 
         SERVER.get("/v1/kv/n").is(404);
         SERVER.get("/v1/kv/large0").is(200);
-    }
-
-    @Test
-    void noLeaderGetsALimitOnStoredValuesBeforeTheUpgradeIsFinalized() {
-        SERVER.cluster.map = Optional.of(FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP));
-        send("", storeLargeValues(9)).is(200);
     }
 
     @Test

@@ -1,8 +1,6 @@
 package io.trivet.doctor;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.site.SiteStatus;
@@ -127,14 +125,11 @@ public final class Doctor {
         String self = self();
         Map<String, NodeFacts> byNode = new TreeMap<>();
         Map<String, NodeInventory> inventories = new TreeMap<>(Map.of(self, ownInventory(true)));
-        int clusterVersion = cluster.map().map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER);
         List<Future<?>> answers = new ArrayList<>();
         for (NodeInfo node : otherLiveNodes()) {
             answers.add(factsOf(node).map(answer -> byNode.put(node.name(), answer)));
-            if (clusterVersion >= Release.SECOND_CLUSTER_VERSION) {
-                answers.add(ask(node, new RpcRequest.GetInventory())
-                        .map(answer -> inventories.put(node.name(), ((RpcResponse.Inventory) answer).inventory())));
-            }
+            answers.add(ask(node, new RpcRequest.GetInventory())
+                    .map(answer -> inventories.put(node.name(), ((RpcResponse.Inventory) answer).inventory())));
         }
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param partitions empty if that node has no cluster map
  * @param facts by name, the answer of each node that has answered
  * @param sites the body of {@code GET /v1/sites}, or empty if that node could not read it
- * @param inventories by name; before cluster version 2, only that of the asking node
+ * @param inventories by name
  */
 record Examination(
         String self,

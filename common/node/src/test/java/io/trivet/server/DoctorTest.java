@@ -8,7 +8,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.doctor.Doctor;
 import io.trivet.doctor.InventorySource;
-import io.trivet.fixture.FixedValues;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.telemetry.Metrics;
@@ -33,7 +32,7 @@ final class DoctorTest {
     private int queries;
 
     DoctorTest() {
-        maps.offer(FixedValues.withFirstClusterVersion(fixture.map));
+        maps.offer(fixture.map);
         for (int number = 0; number < 3; number++) {
             InMemoryNode node = fixture.workers.get(number);
             int index = number;
@@ -72,17 +71,11 @@ final class DoctorTest {
         assertEquals(Set.of("w0", "w1"), answeredWithin(50));
     }
 
-    /** A node of release 1.0.0 would drop the whole batch with that request. */
     @Test
-    void asksForInventoriesOnlyAfterTheFinalization() {
-        Future<JsonObject> before = doctors.get(0).diagnose();
+    void comparesTheInventoriesOfAllNodes() {
+        Future<JsonObject> found = doctors.get(0).diagnose();
         fixture.network.advance(2_000);
-        assertTrue(before.result().encode().contains("compare with. Not checked: w1, w2."));
-        maps.offer(
-                maps.newest().orElseThrow().nextVersion().raiseClusterVersion(2).build());
-        Future<JsonObject> after = doctors.get(0).diagnose();
-        fixture.network.advance(2_000);
-        assertTrue(after.result().encode().contains("USERS_FILE differs: one version on w0, w1; one version on w2."));
+        assertTrue(found.result().encode().contains("USERS_FILE differs: one version on w0, w1; one version on w2."));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.upgrade.Release;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.OwnPostgres;
@@ -20,14 +19,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker skips the query for its fence only if no other process can raise that fence (F11). */
 class LockedDatabaseIT {
-    private static final ClusterMap FIRST = mapOf(Release.FIRST_CLUSTER_VERSION);
-    private static final ClusterMap FINALIZED = mapOf(Release.SECOND_CLUSTER_VERSION);
+    private static final ClusterMap MAP = MembershipSamples.map(1);
 
     @Test
     void onlyTheHolderOfTheLockSkipsTheQuery(@TempDir Path dataDir) throws IOException {
@@ -36,11 +35,11 @@ class LockedDatabaseIT {
                 TestDatabase database = new TestDatabase(PostgresServer.in(OwnPostgres.home(dataDir)))) {
             postgres.start(Map.of());
             WorkerRun owner = database.start(options("DATA_DIR", dataDir));
-            assertTrue(queries(owner, FIRST), "release 1.0.0 could still take the database");
-            assertFalse(queries(owner, FINALIZED));
+            assertTrue(queries(owner, Optional.empty()), "release 1.0.0 could still take the database");
+            assertFalse(queries(owner, Optional.of(MAP)));
 
             EventLoopStore store = owner.connect();
-            await(store.saveMap(FINALIZED));
+            await(store.saveMap(MAP));
             PgConnectOptions external = options("POSTGRES_HOST", OwnPostgres.home(dataDir));
             WorkerRun other = new WorkerRun(owner.loop(), () -> external, StoreSettings.DEFAULT, 1);
             assertRefused(database.starting(() -> external, StoreSettings.DEFAULT));
@@ -57,13 +56,13 @@ class LockedDatabaseIT {
     @Test
     @ExtendWith(SharedPostgresExtension.class)
     void anExternalServerIsAlwaysAsked(TestDatabase database) {
-        assertTrue(queries(database.start(), FINALIZED));
+        assertTrue(queries(database.start(), Optional.of(MAP)));
     }
 
     /** No query ends within the turn of the event loop that has started it. */
-    private static boolean queries(WorkerRun run, ClusterMap saved) {
+    private static boolean queries(WorkerRun run, Optional<ClusterMap> saved) {
         EventLoopStore store = run.connect();
-        await(store.saveMap(saved));
+        saved.ifPresent(map -> await(store.saveMap(map)));
         return run.loop().get(() -> {
             Future<Void> check = store.store().checkFence();
             return check.map(!check.isComplete());
@@ -80,12 +79,5 @@ class LockedDatabaseIT {
         return new PostgresSettings(
                         Configuration.read(JsonObject.of(setting, directory.toString()), Map.of(), List.of(group)))
                 .options();
-    }
-
-    private static ClusterMap mapOf(int clusterVersion) {
-        ClusterMap map = MembershipSamples.map(1);
-        ClusterMap.Header header = new ClusterMap.Header(
-                clusterVersion, map.clusterId(), clusterVersion, map.policy(), map.nextWorkerNumber(), 0);
-        return new ClusterMap(header, map.workers(), map.partitions(), map.mapVoters(), map.users());
     }
 }

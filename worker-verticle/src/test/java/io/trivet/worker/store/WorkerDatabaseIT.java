@@ -28,6 +28,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how a worker starts on a database and takes it over from earlier processes. */
 @ExtendWith(SharedPostgresExtension.class)
@@ -222,17 +224,19 @@ class WorkerDatabaseIT {
                 1000, database.sql("select schema_version from node").get(0).getInteger(0));
     }
 
-    @Test
-    void rejectsALaterClusterVersionAndChangesNothing() {
+    @ParameterizedTest
+    @CsvSource({"1000, 7.0.0, cannot be undone", "1, 1.1.0, trivet upgrade finalize"})
+    void rejectsAnotherClusterVersionAndChangesNothing(int version, String release, String advice) {
         await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
-        database.sql("update node set cluster_version = 1000, release = '7.0.0'");
+        database.sql("update node set cluster_version = %d, release = '%s'".formatted(version, release));
         String state = "select node::text || fences::text from node, fences";
         String before = database.sql(state).get(0).getString(0);
 
         StoreException failure = StoreTestLoop.failure(database.starting());
 
         assertEquals(Kind.OTHER_RELEASE, failure.kind());
-        assertTrue(failure.getMessage().contains("Install Trivet 7.0.0"), failure.getMessage());
+        assertTrue(failure.getMessage().contains("Install Trivet " + release), failure.getMessage());
+        assertTrue(failure.getMessage().contains(advice), failure.getMessage());
         assertEquals(before, database.sql(state).get(0).getString(0));
         assertEquals(List.of("a"), database.keys());
     }

@@ -2,7 +2,7 @@ package io.trivet.transport.message;
 
 import java.util.List;
 
-/** The part of a node's diagnosis that needs cluster version 2. Receivers ignore gauges that they do not know. */
+/** The gauges and settings in a node's diagnosis. Receivers ignore gauges that they do not know. */
 public record NodeInventory(long uptimeMillis, List<Reading> readings, List<Shared> shared) {
     /** @param subject tells apart the series of one gauge, or is empty */
     public record Reading(String gauge, String subject, long value) {}

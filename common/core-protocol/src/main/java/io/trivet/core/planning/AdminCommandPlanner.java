@@ -6,7 +6,6 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
 
 /** Checks an admin command and computes the cluster map that results from it. */
 public final class AdminCommandPlanner {
@@ -47,9 +46,6 @@ public final class AdminCommandPlanner {
     }
 
     private ClusterMap setUsers(AdminCommand.SetUsers command) {
-        if (map.clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
-            throw new AdminCommand.RefusedException("The cluster cannot store users until the upgrade is finalized.");
-        }
         // An earlier attempt of this command may have stored them.
         if (command.json().equals(map.users().json())) {
             return map;

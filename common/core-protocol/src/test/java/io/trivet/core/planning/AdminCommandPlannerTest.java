@@ -159,9 +159,6 @@ class AdminCommandPlannerTest {
         ClusterMap first =
                 FixedValues.FIRST_MAP.nextVersion().raiseClusterVersion(2).build();
         AdminCommand command = new AdminCommand.SetUsers(0, Bytes.utf8("a"));
-        assertThrows(
-                AdminCommand.RefusedException.class,
-                () -> AdminCommandPlanner.apply(command, FixedValues.FIRST_MAP, null));
         ClusterMap second = AdminCommandPlanner.apply(command, first, null);
         assertEquals(new StoredUsers(second.version(), Bytes.utf8("a")), second.users());
         assertSame(second, AdminCommandPlanner.apply(command, second, null), "a retry");

@@ -9,7 +9,6 @@ import io.trivet.auth.UserEntry;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.planning.AdminCommand;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -56,9 +55,6 @@ public record UserEndpoints(Backend backend, Authenticator authenticator, AdminE
     }
 
     private AdminCommand toCommand(ApiRequest request, KnownUsers known) {
-        if (ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
-            throw refusal("The cluster cannot store users yet", "Run 'trivet upgrade finalize', or use the users file");
-        }
         if (known.emergencyOperators().isEmpty()) {
             throw refusal(
                     "The cluster stores users only if USERS_FILE has an emergency operator",

@@ -12,7 +12,6 @@ import io.trivet.core.data.Row;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ApiRequest;
@@ -124,7 +123,6 @@ public final class KeyValueService {
                 .ifPresent(
                         audit -> audit.describeWrite(key, action, options.id()).beginChange());
         options.caller().require(key, action);
-        requireSupported(action);
         User user = options.caller().user();
         int fingerprint = RequestFingerprint.of(key, action, options.condition());
         GatewayRequest operation = new GatewayRequest(
@@ -138,22 +136,6 @@ public final class KeyValueService {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
             return outcomes.requireWritten(result, options.id().isPresent());
         });
-    }
-
-    /** Until the upgrade is finalized, a leader may be unable to read an increment with a minimum. */
-    public void requireSupported(Action action) {
-        if (action instanceof Action.Increment increment && increment.hasMin()) {
-            requireFinalized("'min'");
-        }
-    }
-
-    public void requireFinalized(String feature) {
-        if (ClusterLookup.requireMap(backend.cluster()).clusterVersion() < Release.SECOND_CLUSTER_VERSION) {
-            throw new ProblemException(
-                    ProblemType.UPGRADE_NOT_FINALIZED,
-                    "The cluster cannot serve " + feature
-                            + " yet. Nothing was changed. Run 'trivet upgrade finalize'.");
-        }
     }
 
     /** Reads at the consistency level that the request asks for. */
@@ -206,7 +188,7 @@ public final class KeyValueService {
     }
 
     public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters page, int bytes, long timeoutMillis) {
-        requireList(caller, span, !span.isPlain());
+        caller.requireList(span.prefix());
         KeySpan rest = span.afterEntry(page.after());
         return calls.page(
                         caller,
@@ -220,7 +202,7 @@ public final class KeyValueService {
 
     /** Returns all keys and folders of the span, as they were at one moment during this call. */
     public Future<List<ListedKey>> snapshot(Caller caller, KeySpan span, boolean values, long timeoutMillis) {
-        requireList(caller, span, true);
+        caller.requireList(span.prefix());
         int maxBytes = settings.sizes().batch();
         return calls.snapshot(caller, span, values, MAX_SNAPSHOT_KEYS, maxBytes, timeoutMillis)
                 .recover(OutcomeMapper::mapUnavailable)
@@ -230,12 +212,5 @@ public final class KeyValueService {
                                 "A snapshot is limited to " + MAX_SNAPSHOT_KEYS + " keys and " + maxBytes
                                         + " bytes. Select fewer keys, list them in pages, or take a backup."))
                         : Future.succeededFuture(page.items()));
-    }
-
-    private void requireList(Caller caller, KeySpan span, boolean extended) {
-        caller.requireList(span.prefix());
-        if (extended) {
-            requireFinalized("snapshots, ranges and folders");
-        }
     }
 }

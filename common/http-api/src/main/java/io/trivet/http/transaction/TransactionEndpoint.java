@@ -2,16 +2,12 @@ package io.trivet.http.transaction;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.Item;
 import io.trivet.core.transaction.TransactionRequest.StoredLimit;
-import io.trivet.core.upgrade.Release;
-import io.trivet.http.backend.Backend;
-import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
@@ -21,7 +17,6 @@ import io.trivet.http.server.RequestAudit;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
-import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.RequestFieldParser;
@@ -47,20 +42,14 @@ public final class TransactionEndpoint implements Endpoint {
     private static final int DEFAULT_VALUE_BYTES = 1 << 20;
 
     private final KeyValueService service;
-    private final ClusterInfo cluster;
     private final JsonParserThread parser;
     private final TransactionMetrics metrics;
     private final HomeAdvice homes;
     private final int maxValueBytes;
 
     public TransactionEndpoint(
-            KeyValueService service,
-            Backend backend,
-            JsonParserThread parser,
-            TransactionMetrics metrics,
-            HomeAdvice homes) {
+            KeyValueService service, JsonParserThread parser, TransactionMetrics metrics, HomeAdvice homes) {
         this.service = service;
-        this.cluster = backend.cluster();
         this.parser = parser;
         this.metrics = metrics;
         this.homes = homes;
@@ -105,7 +94,6 @@ public final class TransactionEndpoint implements Endpoint {
         parsed.conditions().forEach(condition -> caller.requireRead(condition.key()));
         operations.forEach(item -> caller.require(item.key(), item.action()));
 
-        operations.forEach(item -> service.requireSupported(item.action()));
         User user = caller.user();
         // A replay can reveal a decision about keys that this user may not read, so bind the fingerprint to the user.
         boolean readsAll = user.read().covers(Bytes.EMPTY);
@@ -114,33 +102,18 @@ public final class TransactionEndpoint implements Endpoint {
                 .filter(text -> !operations.stream().allMatch(Item::isRead))
                 .map(RequestFieldParser::idempotencyKey);
         return new TransactionRequest(
-                parsed.conditions().stream().map(this::forClusterVersion).toList(),
+                parsed.conditions(),
                 operations,
                 maxValueBytes,
-                storedLimit(),
+                storedLimit(maxValueBytes),
                 readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 Math.max(1, deadline - nowMillis()),
                 id);
     }
 
-    /** Until the upgrade is finalized, a leader may be unable to read the limit. */
-    private StoredLimit storedLimit() {
-        return ClusterLookup.requireMap(cluster).clusterVersion() < Release.SECOND_CLUSTER_VERSION
-                ? StoredLimit.NONE
-                : storedLimit(maxValueBytes);
-    }
-
     public static StoredLimit storedLimit(int maxValueBytes) {
         long totalBytes = (long) MAX_STORED_VALUES * Math.max(maxValueBytes, DEFAULT_VALUE_BYTES);
         return new StoredLimit(KeyState.Content.LARGE_BYTES, totalBytes, false);
-    }
-
-    /** Until the upgrade is finalized, a leader may be unable to read the fencing number. */
-    private Condition forClusterVersion(Condition condition) {
-        return condition instanceof Condition.Held held
-                        && ClusterLookup.requireMap(cluster).clusterVersion() < Release.SECOND_CLUSTER_VERSION
-                ? new Condition.Held(held.key(), held.leaseId())
-                : condition;
     }
 
     /** Turns errors into responses. A failed future would add a line for the whole request to the audit log. */

@@ -59,11 +59,6 @@ export function keyList(store, root, onChoose) {
     return load();
   }
 
-  /** A cluster has no folders until its upgrade from 1.0 is finalized. */
-  function withFolders(query) {
-    return json(`/v1/kv?${query}&delimiter=/`).catch((failure) => (failure.status === 409 ? json(`/v1/kv?${query}`) : Promise.reject(failure)));
-  }
-
   /** Only the latest request is shown, so that concurrent requests do not list a key twice. */
   async function load(after, pages = MAX_SKIPPED_PAGES) {
     const requestNumber = ++latestRequest;
@@ -83,7 +78,7 @@ export function keyList(store, root, onChoose) {
       query.set("conflicts", "true");
     }
     try {
-      const page = await (conflicts.checked ? json(`/v1/kv?${query}`) : withFolders(query));
+      const page = await json(`/v1/kv?${query}${conflicts.checked ? "" : "&delimiter=/"}`);
       if (requestNumber !== latestRequest) {
         return;
       }
