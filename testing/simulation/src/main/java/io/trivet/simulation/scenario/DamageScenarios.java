@@ -4,6 +4,7 @@ import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import static io.trivet.simulation.scenario.ScriptedCluster.B;
 import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
+import static io.trivet.simulation.scenario.ScriptedCluster.E;
 import static io.trivet.simulation.scenario.ScriptedCluster.isolate;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -76,6 +77,24 @@ final class DamageScenarios {
     static Optional<String> replacedVoter() {
         ScriptedCluster cluster = withDamage(A, Damage.LOST);
         return replaceC(cluster).or(() -> expectRead(cluster, A, "new"));
+    }
+
+    /** Of five voters, D and E are gone. A has lost the row, and B has an old one. A must keep the row of C. */
+    static Optional<String> twoRowsInDoubt() {
+        ScriptedCluster cluster = new ScriptedCluster();
+        cluster.lead(A);
+        cluster.worker(A).put(KEY, "old");
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, C, D, E)), A, A, B, C, D, E);
+        cluster.change(cluster.config().completeChange(), A, A, B, C, D, E);
+        Optional<Row> old = cluster.worker(B).storedRow(KEY);
+        cluster.worker(A).put(KEY, "new");
+        cluster.run(REPAIR_MILLIS);
+        cluster.worker(A).damage(KEY, Optional.empty());
+        cluster.worker(B).damage(KEY, old);
+        cluster.drop(isolate(D).or(isolate(E)));
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, C)), A, A, B, C);
+        cluster.run(REPAIR_MILLIS);
+        return expectRead(cluster, A, "new");
     }
 
     static Optional<String> damagedFollower() {

@@ -34,6 +34,7 @@ public enum Scenario {
     REVERTED_DELETE(() -> DamageScenarios.damagedLeader(DamageScenarios.Damage.UNDELETED)),
     DAMAGE_WITH_SILENT_VOTER(DamageScenarios::silentVoter),
     DAMAGE_WITH_REPLACED_VOTER(DamageScenarios::replacedVoter),
+    TWO_ROWS_IN_DOUBT(DamageScenarios::twoRowsInDoubt),
     DAMAGED_FOLLOWER(DamageScenarios::damagedFollower),
     LOST_PURGE(DamageScenarios::lostPurge),
     ORPHAN_IN_DOUBT(DamageScenarios::orphanInDoubt),

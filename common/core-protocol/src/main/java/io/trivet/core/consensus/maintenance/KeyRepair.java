@@ -128,13 +128,13 @@ final class KeyRepair {
 
     private Future<Void> overwriteIfOrphan(KeyQueue queue, Row stored) {
         return cache.watermark()
-                .compose(watermark -> new OrphanCheck(proposer, queue, watermark).run(worker, stored))
-                .compose(finding -> proposer.hasEnded()
+                .map(watermark -> new OrphanCheck(proposer, queue, watermark))
+                .compose(check -> check.run(worker, stored).compose(finding -> proposer.hasEnded()
                         ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED)
-                        : actOn(finding, queue, stored));
+                        : actOn(finding, queue, check.newestRow().orElse(stored))));
     }
 
-    private Future<Void> actOn(OrphanCheck.Finding finding, KeyQueue queue, Row stored) {
+    private Future<Void> actOn(OrphanCheck.Finding finding, KeyQueue queue, Row newest) {
         if (finding == OrphanCheck.Finding.ORPHAN) {
             return queue.overwriteOrphan();
         }
@@ -146,10 +146,10 @@ final class KeyRepair {
         // A replica change cannot wait, because it may be replacing the silent voter. Keeping the row loses nothing
         // (D3).
         if (proposer.config().isJoint()) {
-            return queue.adopt(stored);
+            return queue.adopt(newest);
         }
         hasLeftRowsInDoubt = true;
-        sent.missed().add(worker, queue.key(), stored.stamp());
+        sent.missed().add(worker, queue.key(), newest.stamp());
         return Future.succeededFuture();
     }
 

@@ -1,5 +1,8 @@
 package io.trivet.core.consensus.maintenance;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Comparator;
 import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.KeyQueue;
@@ -29,6 +32,7 @@ final class OrphanCheck {
     private final Proposer proposer;
     private final KeyQueue queue;
     private final PurgeWatermark watermark;
+    private final List<Row> newerRows = new ArrayList<>();
     private WorkerSet agreeing;
     private WorkerSet newer = WorkerSet.empty();
 
@@ -53,12 +57,19 @@ final class OrphanCheck {
             return Future.succeededFuture(finding());
         }
         ReplicaRequest read = proposer.readRequest(queue.key());
-        return RetryingRequest.send(proposer, others, read, proposer.env().probeTimeoutMillis(), (voter, response) -> {
+        // A replica change does not ask again, so it gives a busy voter more time.
+        long timeoutMillis = proposer.config().isJoint() ? proposer.env().prepareTimeoutMillis() : proposer.env().probeTimeoutMillis();
+        return RetryingRequest.send(proposer, others, read, timeoutMillis, (voter, response) -> {
                     count(voter, ((ReplicaResponse.Rows) response).first());
                     return finding() != Finding.IN_DOUBT;
                 })
                 .map(enough -> finding())
                 .otherwise(Finding.IN_DOUBT);
+    }
+
+    /** Returns the newest of the rows in doubt. It is empty if the replicas have only missed a purge. */
+    Optional<Row> newestRow() {
+        return newerRows.stream().max(Comparator.comparing(Row::stamp));
     }
 
     private void count(int worker, Optional<Row> stored) {
@@ -67,6 +78,7 @@ final class OrphanCheck {
                 && stored.filter(watermark::covers).isPresent();
         if (queue.chosenRow().isBelow(stored) && !missedPurge) {
             newer = newer.with(worker);
+            newerRows.add(stored.orElseThrow());
         } else {
             agreeing = agreeing.with(worker);
         }
