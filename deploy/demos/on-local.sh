@@ -5,9 +5,9 @@ local_cluster() {
   "$root/deploy/local" "$@" ${data:+--data "$data"}
 }
 
-# No cluster can be running without the jar, and calling deploy/local would start a build.
+# No cluster can be running without a copy of the jars, and calling deploy/local would start a build.
 detect_cluster() {
-  [ -f "$root/deploy/distribution/target/trivet/lib/trivet.jar" ]
+  [ -d "$root/deploy/target" ]
 }
 
 list_services() {

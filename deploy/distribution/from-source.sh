@@ -5,6 +5,8 @@
 root=$(cd "$root" && pwd -P)
 target=$root/deploy/distribution/target
 installation=$target/trivet
+# No module owns this directory, so "./mvnw clean" leaves it alone.
+copies=$root/deploy/target
 lock=$target/builder
 log=$target/build.log
 child=
@@ -112,8 +114,7 @@ build() {
   if is_built "$module" "$jar" "$@"; then
     :
   elif pgrep -f -- "-cp $(as_pattern "${jar%.jar}")" >/dev/null 2>&1; then
-    echo "Cannot rebuild the changed sources while a program runs from $jar." \
-      "Stop it first; for a cluster, use 'deploy/local down'." >&2
+    echo "Cannot rebuild the changed sources while a program runs from $jar. Stop it first." >&2
     exit 2
   elif ! "$java" --list-modules | grep -q '^jdk.compiler'; then
     echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer, or point JAVA_HOME to it." >&2
@@ -135,4 +136,41 @@ build() {
 build_installation() {
   build deploy/distribution "$installation/lib/trivet.jar" -Dmaven.test.skip \
     common worker-verticle controller-verticle client backup cli local-cluster deploy/distribution
+}
+
+# Identifies the build in a directory. The manifest of trivet.jar names the versions of all other libraries.
+checksum() {
+  cat "$1"/bin/trivet "$1"/conf/jvm.options "$1"/lib/trivet*.jar | cksum | tr ' ' -
+}
+
+delete_unused_copies() {
+  local old code
+  for old in "$copies"/*; do
+    code=0
+    pgrep -f "$(as_pattern "$old/")" >/dev/null 2>&1 || code=$?
+    # Only 1 means that no process uses the copy. If pgrep is not installed, all copies stay.
+    [ "$code" != 1 ] || rm -rf "$old"
+  done
+}
+
+# Sets $copy to a copy of the current build that never changes. Programs run from there, because Maven
+# overwrites the jars in $installation. All programs of one build share the copy, and so its class archives.
+copy_installation() {
+  copy=$copies/$(checksum "$installation")
+  [ ! -d "$copy" ] || return 0
+  take_lock
+  if [ ! -d "$copy" ]; then
+    delete_unused_copies
+    rm -rf "$copies/new"
+    mkdir -p "$copies/new/lib" || exit 2
+    cp -R "$installation"/{bin,conf} "$copies/new" || exit 2
+    cp "$installation"/lib/*.jar "$copies/new/lib" || exit 2
+    # A plain Maven run does not take the lock.
+    if [ "$copies/$(checksum "$copies/new")" != "$copy" ]; then
+      echo "Cannot copy $installation, because Maven is changing it. Try again when Maven has finished." >&2
+      exit 2
+    fi
+    mv "$copies/new" "$copy" || exit 2
+  fi
+  release_lock
 }

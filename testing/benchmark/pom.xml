@@ -19,7 +19,6 @@
   </properties>
 
   <dependencies>
-    <!-- Not the distribution: building the benchmark must not replace the jars of a running cluster. -->
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-launcher</artifactId>

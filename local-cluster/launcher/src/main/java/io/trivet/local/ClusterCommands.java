@@ -152,6 +152,7 @@ final class ClusterCommands {
                 LocalPorts.checkFree(link.proxyPort(), "a link", PORT_ADVICE, context.cancellation());
             }
             directory.writeSpec(spec);
+            context.recordClassPath();
             LocalCluster cluster = context.cluster(active);
             cluster.security().prepareCertificates(active.nodes());
             cluster.security().prepareToken();

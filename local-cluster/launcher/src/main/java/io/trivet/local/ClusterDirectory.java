@@ -25,6 +25,7 @@ public record ClusterDirectory(Path path) {
 
     static final long RESTART_MEGABYTES = 20;
     static final String BUSY_MESSAGE = "Another command is running";
+    static final String CLASS_PATH_FILE = "class-path";
 
     private static final String SPEC_FILE = "cluster.json";
     private static final String LOCK_FILE = "lock";
@@ -153,7 +154,8 @@ public record ClusterDirectory(Path path) {
             try (Stream<Path> files = Files.list(path)) {
                 if (findSpec().isEmpty()
                         && new LocalSites(this).names().isEmpty()
-                        && files.anyMatch(file -> !file.endsWith(LOCK_FILE) && !file.endsWith(SETTINGS_FILE))) {
+                        && files.anyMatch(file -> Stream.of(LOCK_FILE, SETTINGS_FILE, CLASS_PATH_FILE)
+                                .noneMatch(file::endsWith))) {
                     throw new UserError(path
                             + " is not empty and does not contain a cluster. Choose another directory with --data.");
                 }

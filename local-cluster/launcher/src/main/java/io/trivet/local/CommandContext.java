@@ -48,6 +48,12 @@ record CommandContext(
         return !allSites().isEmpty() && (directory().findSpec().isEmpty() || isAnySiteRunning());
     }
 
+    /** The script {@code deploy/local} reads this file, and runs later commands on the cluster from the same jars. */
+    void recordClassPath() {
+        ClusterDirectory.writeAtomically(
+                directory().resolve(ClusterDirectory.CLASS_PATH_FILE), nodeCommandLine.classPath());
+    }
+
     ClusterStarter starter(LocalCluster cluster) {
         return new ClusterStarter(cluster, terminal, cancellation);
     }

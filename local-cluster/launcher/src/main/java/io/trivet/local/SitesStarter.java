@@ -51,6 +51,7 @@ final class SitesStarter {
     /** After a failure, no site is left running. */
     void start() {
         writeSpecs();
+        context.recordClassPath();
         sites.pairs().forEach(link -> link.setCut(false));
         try {
             names.forEach(this::startSite);

@@ -2,6 +2,7 @@ package io.trivet.repository;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.fixture.TestRun;
 import java.io.IOException;
@@ -11,10 +12,29 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that deploy/distribution/from-source.sh detects changed sources and allows only one build at a time. */
+/** Checks how deploy/distribution/from-source.sh detects changed sources, locks a build, and copies its result. */
 class BuildScriptTest {
     private static final Path SCRIPT = TestRun.ROOT.resolve("deploy/distribution/from-source.sh");
     private static final int LIMIT_SECONDS = 30;
+
+    /** Copies the real scripts. In this checkout, "trivet" prints its jar, and records it as a new cluster does. */
+    private static final String CHECKOUT = """
+            cd "$root"
+            cp "$2" deploy/distribution && cp "${2%/*}"/../{local,trivet} deploy
+            mkdir -p "$installation"/{bin,conf,lib} && touch "$installation/conf/jvm.options"
+            cat >"$installation/bin/trivet" <<'END'
+            jar=${BASH_SOURCE[0]%/bin/*}/lib/trivet.jar
+            if [ "$2" = -d ]; then mkdir -p "$4" && echo "$jar" >"$4/class-path"; fi
+            printf '%s ' "$(cat "$jar")"
+            END
+            rebuild() { echo "$1" >"$installation/lib/trivet.jar"; }
+            # Runs a process with the cluster's jar in its command line, until this shell exits.
+            run_node() {
+              mkfifo started
+              exec 3> >(exec bash -c 'echo >started; read -r' "$(cat "$1/class-path")")
+              read -r <started
+            }
+            """;
 
     @TempDir
     Path root;
@@ -46,6 +66,29 @@ class BuildScriptTest {
         String newTest = built + "mkdir -p common/node/src/test; " + check;
         assertEquals(0, run(newTest), output);
         assertEquals(1, run(newTest + " ./common/node/src/test"), output);
+    }
+
+    @Test
+    void aLocalClusterKeepsItsJarsThroughBuildsAndCleaning() throws Exception {
+        assertEquals(0, run(CHECKOUT + """
+                rebuild old; deploy/local -d --data a; deploy/local -d --data c/sites/us; run_node a
+                rebuild new; deploy/local -d --data b; deploy/trivet get plum; deploy/local --data a --tls all
+                deploy/local start w1 --data a; deploy/local --data=a -n 2 add; deploy/trivet local add --data a
+                deploy/local --site us --data c start w1
+                rm -r "$target"; deploy/local --data a down; deploy/local --data b down
+                """), output);
+        assertEquals("old old new new new old old old old old new ", output);
+    }
+
+    @Test
+    void aNewCopyReplacesTheCopiesThatNoProcessUses() throws Exception {
+        assumeTrue(run("type pgrep") == 0, "needs pgrep");
+        assertEquals(0, run(CHECKOUT + """
+                rebuild old; deploy/local -d --data a
+                rebuild new; deploy/local -d --data b; deploy/local status --data a
+                cat deploy/target/*/lib/trivet.jar
+                """), output);
+        assertEquals("old new new new\n", output);
     }
 
     @Test
