@@ -102,7 +102,7 @@ final class RoutePermissionsTest {
             ANY_USER GET /mapping?key={key}
             ANY_USER GET /map?key={key}
             ANY_USER GET /v1/whoami
-            MONITOR GET /v1/diagnosis
+            DIAGNOSIS GET /v1/diagnosis
             MONITOR GET /status
             MONITOR GET /metrics
             ADMIN GET /v1/report
@@ -136,6 +136,7 @@ final class RoutePermissionsTest {
         PUBLIC(EVERYONE + " site", EVERYONE + " site"),
         ANY_USER(EVERYONE, EVERYONE),
         MONITOR("viewer auditor limited operator", "viewer auditor limited operator"),
+        DIAGNOSIS("viewer auditor limited operator backup", "viewer auditor limited operator backup"),
         ADMIN("limited operator", "limited operator"),
         READ("client reader viewer auditor limited operator backup", "auditor operator backup"),
         USERS("operator", "operator"),

@@ -10,6 +10,8 @@ public enum Privilege {
     KEYS,
     /** Reads the status, the metrics and the console. */
     MONITOR,
+    /** Runs {@code trivet doctor}. The role backup may too, because a cluster's own machines have no other token. */
+    DIAGNOSIS,
     /** Takes backups. The user's prefixes then decide about the keys. */
     BACKUP,
     /** Reads the plan and the shared keys, as a linked site does. */

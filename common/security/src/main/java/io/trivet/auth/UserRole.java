@@ -25,6 +25,7 @@ public enum UserRole {
             case ROUTING, KEYS -> this != SITE;
             case LINK -> this == SITE || this == OPERATOR;
             case MONITOR -> this == VIEWER || this == OPERATOR;
+            case DIAGNOSIS -> this == VIEWER || this == BACKUP || this == OPERATOR;
             case BACKUP -> this == BACKUP || this == OPERATOR;
             case ADMIN -> this == OPERATOR;
         };
