@@ -13,6 +13,9 @@ final class HostSettings {
     private static final int CLUSTER_PORT = 5701;
     private static final int BUS_PORT = 5801;
 
+    /** The systemd unit lets the node write to this directory. */
+    private static final String AUDIT_FILE = "/var/log/trivet/audit.log";
+
     private HostSettings() {}
 
     static String url(String host) {
@@ -30,7 +33,8 @@ final class HostSettings {
                         IntStream.rangeClosed(1, MAP_VOTERS)
                                 .mapToObj(i -> "w" + i)
                                 .toList(),
-                "BOOTSTRAP_WORKERS", hosts.size());
+                "BOOTSTRAP_WORKERS", hosts.size(),
+                "AUDIT_FILE", AUDIT_FILE);
     }
 
     /** @param shared may be another host's settings, because values such as REPLICAS must be equal on all nodes */

@@ -103,6 +103,7 @@ final class InitCommandTest {
         Map<String, String> after = files(out);
         JsonObject added = new JsonObject(after.get("10.0.0.4/node.json"));
         assertEquals("w4", added.getString("NAME"));
+        assertEquals("/var/log/trivet/audit.log", added.getString("AUDIT_FILE"));
         assertEquals(
                 new JsonObject(before.get("10.0.0.2/node.json")).getJsonArray("SEED_NODES"),
                 added.getJsonArray("SEED_NODES"));
@@ -139,6 +140,12 @@ final class InitCommandTest {
         for (String host : List.of("a", "c", "d")) {
             assertEquals(8500, new JsonObject(files(other).get(host + "/node.json")).getInteger("CONSUL_PORT"));
         }
+    }
+
+    @Test
+    void aNewClusterHasAnAuditLog() throws IOException {
+        JsonObject settings = new JsonObject(files(out).get("10.0.0.1/node.json"));
+        assertEquals("/var/log/trivet/audit.log", settings.getString("AUDIT_FILE"));
     }
 
     @Test
