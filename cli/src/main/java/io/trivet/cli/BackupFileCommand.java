@@ -75,14 +75,18 @@ abstract class BackupFileCommand {
 
     @Command(
             name = "inspect",
-            description = "Describes a backup, or lists its keys.",
+            description = "Describes a backup, or lists its keys and values.",
             footer = {
                 "  trivet backup inspect /var/backups/trivet/",
-                "  trivet backup inspect shop.backup --keys --prefix shop/orders/ | sort"
+                "  trivet backup inspect shop.backup --keys --prefix shop/orders/ | sort",
+                "  trivet backup inspect shop.backup --values --prefix shop/limit"
             })
     static final class Inspect extends BackupFileCommand {
         @Option(names = "--keys", description = "Lists the keys that start with --prefix, in no particular order.")
         private boolean keys;
+
+        @Option(names = "--values", description = "Lists the same keys as --keys, with their values.")
+        private boolean values;
 
         @Option(
                 names = "--versions",
@@ -93,7 +97,7 @@ abstract class BackupFileCommand {
         int execute(StandardStreams streams) {
             if (versions) {
                 BackupOutput.run(streams, unused -> open().read(entry -> printVersions(entry, streams)));
-            } else if (keys) {
+            } else if (keys || values) {
                 BackupOutput.run(streams, unused -> open().read(entry -> print(entry, streams)));
             } else {
                 BackupOutput.describe(verify(streams), json(), streams);
@@ -126,16 +130,22 @@ abstract class BackupFileCommand {
             if (!entry.key().startsWith(prefix)) {
                 return;
             }
-            if (!json()) {
+            if (json()) {
+                streams.printJson(describe(entry));
+            } else if (values) {
+                streams.printFields(entry.key(), EntryFormat.text(entry.value()));
+            } else {
                 streams.printFields(entry.key());
-                return;
             }
+        }
+
+        private JsonObject describe(BackupEntry entry) {
             JsonObject line = JsonObject.of(
                     "key", entry.key(), "size", entry.value().length, "type", entry.type(), "version", entry.version());
-            streams.printJson(
-                    entry.expiresAt() == null
-                            ? line
-                            : line.put("expires_at", entry.expiresAt().toString()));
+            if (entry.expiresAt() != null) {
+                line.put("expires_at", entry.expiresAt().toString());
+            }
+            return values ? line.put("value", EntryFormat.json(entry.value())) : line;
         }
     }
 }
