@@ -54,6 +54,11 @@ abstract class ClientCommand {
         if (!streams.inputIsTerminal()) {
             throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + argument);
         }
+        askToType(word);
+    }
+
+    /** Cancels the command unless the person types the word. */
+    final void askToType(String word) {
         if (!streams.ask("Type '" + word + "' to go on: ").equals(word)) {
             throw new CliFailure(CliFailure.NOT_DONE, "Cancelled. Nothing was changed.");
         }

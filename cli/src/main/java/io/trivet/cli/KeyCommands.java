@@ -1,6 +1,7 @@
 package io.trivet.cli;
 
 import io.trivet.api.ConditionFailedException;
+import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
@@ -253,11 +254,16 @@ final class KeyCommands {
                 "  trivet delete --prefix tmp/ --dry-run"
             })
     static final class Delete extends Write {
+        private static final int PREVIEW_LINES = 10;
+
         @Option(names = "--prefix", description = "Deletes all keys that start with KEY, one by one.")
         private boolean prefix;
 
         @Option(names = "--dry-run", description = "With --prefix: only lists the keys.")
         private boolean dryRun;
+
+        @Option(names = "--yes", description = "With --prefix: does not ask for confirmation on a terminal.")
+        private boolean confirmed;
 
         @Mixin
         private RangeOptions range;
@@ -284,9 +290,28 @@ final class KeyCommands {
             String from = range.start == null ? "" : "', from '" + range.start;
             String below = range.end == null ? "" : "', below '" + range.end;
             String selected = PrintableText.line(key + from + below);
+            if (!confirmed && streams.inputIsTerminal() && streams.outputIsTerminal() && streams.errorIsTerminal()) {
+                preview(selected);
+                askToType("delete");
+            }
             streams.tellPerson("Deleting the keys that start with '" + selected + "' ...");
             long deleted = client.deletePrefix(key, range.start, range.end).await();
             return done(JsonObject.of("prefix", key, "deleted", deleted), "Deleted keys: " + deleted + ".");
+        }
+
+        /** Shows each folder as one line. Otherwise the many keys in "app/" would hide that "apple" matches too. */
+        private void preview(String selected) {
+            long count = client.count(key, range.start, range.end).await();
+            ListOptions overview = new ListOptions()
+                    .setValues(false)
+                    .setRange(range.start, range.end)
+                    .setDelimiter("/")
+                    .setLimit(PREVIEW_LINES);
+            KeyPage page = client.list(key, overview).await();
+            streams.tell("Keys that start with '" + selected + "': " + count);
+            page.folders().forEach(folder -> streams.tell("  " + PrintableText.line(folder) + "..."));
+            page.entries().forEach(entry -> streams.tell("  " + PrintableText.line(entry.key())));
+            page.next().ifPresent(more -> streams.tell("To see all keys, cancel and add --dry-run."));
         }
 
         @Override

@@ -177,6 +177,22 @@ class CliKeysIT {
     }
 
     @Test
+    void aPersonConfirmsADeletionByPrefix() {
+        trivet("txn put app/a 1 put app/b 1 put apple 1 put pear 1 put plum 1").exits(0);
+
+        String question = onTerminal("delete --prefix app").exits(5).err();
+        assertTrue(question.contains("'app': 3\n  app/...\n  apple\n"), question);
+        assertEquals("5\n", trivet("count").out());
+
+        CliRun.of(url, "012", "delete\n".getBytes(StandardCharsets.UTF_8), "delete --prefix app/")
+                .exits(0);
+        onTerminal("delete --prefix pe --yes").exits(0);
+        CliRun.of(url, "02", new byte[0], "delete --prefix pl").exits(0);
+        CliRun.of(url, "12", new byte[0], "delete --prefix pl").exits(0);
+        assertEquals("apple\n", trivet("list").out());
+    }
+
+    @Test
     void explainsHttpsToAPlainPort() {
         String err;
         // On a busy machine, the timeout can pass before the handshake fails.
