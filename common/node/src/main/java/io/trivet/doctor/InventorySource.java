@@ -28,9 +28,16 @@ public final class InventorySource {
     static final String CRASHES = "postgres.recent.crashes";
     static final String BUFFERS = "store.buffers.bytes";
     static final String DATA_SIZE = "store.size.bytes";
+    static final String ALLOW_DATA_LOSS = "POSTGRES_ALLOW_DATA_LOSS";
     /** TOKEN is left out, because each container makes up its own. */
-    private static final Set<String> SHARED_SETTINGS =
-            Set.of("EVICT_AFTER", "REPLACE_AFTER", "REPLICAS", "LEADER_ZONES", "OIDC_ISSUER", "OIDC_AUDIENCE");
+    private static final Set<String> SHARED_SETTINGS = Set.of(
+            "EVICT_AFTER",
+            "REPLACE_AFTER",
+            "REPLICAS",
+            "LEADER_ZONES",
+            "OIDC_ISSUER",
+            "OIDC_AUDIENCE",
+            ALLOW_DATA_LOSS);
 
     private final Metrics metrics;
     private final List<Shared> settings;

@@ -47,17 +47,7 @@ record PostgresChecks(Examination found) {
                 .flatMap(server -> server.settings().unsafe().stream())
                 .distinct()
                 .toList();
-        for (String setting : unsafe) {
-            findings.add(new Finding(
-                    PROBLEM,
-                    setting + " on "
-                            + workersWith(server -> server.settings().unsafe().contains(setting))
-                                    .orElseThrow()
-                            + ".",
-                    "PostgreSQL can lose confirmed writes. A worker exits when it next connects to such a server,"
-                            + " unless POSTGRES_ALLOW_DATA_LOSS is set.",
-                    "Restore the default of this setting, and reload PostgreSQL."));
-        }
+        unsafe.forEach(setting -> findings.add(unsafeSetting(setting)));
         workersWith(server -> !server.settings().autovacuum())
                 .ifPresent(workers -> findings.add(new Finding(
                         WARNING,
@@ -73,6 +63,36 @@ record PostgresChecks(Examination found) {
                         "Raise max_connections, or disconnect other programs.")));
         checkBuffers(findings);
         return result("postgres-settings", "Commits are durable, and autovacuum is on.", findings);
+    }
+
+    private Finding unsafeSetting(String setting) {
+        String workers = workersWith(server -> server.settings().unsafe().contains(setting))
+                .orElseThrow();
+        String what = setting + " on " + workers + ".";
+        if (isForDevelopment()) {
+            return new Finding(
+                    WARNING,
+                    what,
+                    "PostgreSQL can lose confirmed writes. You have accepted that with --dev or"
+                            + " POSTGRES_ALLOW_DATA_LOSS.",
+                    "For development, change nothing. To keep data, set DATA_DIR and leave out"
+                            + " POSTGRES_ALLOW_DATA_LOSS.");
+        }
+        return new Finding(
+                PROBLEM,
+                what,
+                "PostgreSQL can lose confirmed writes. A worker exits when it next connects to such a server,"
+                        + " unless POSTGRES_ALLOW_DATA_LOSS is set.",
+                "Restore the default of this setting, and reload PostgreSQL.");
+    }
+
+    /** A cluster with several workers is meant to keep its data, even if somebody has allowed data loss. */
+    private boolean isForDevelopment() {
+        return found.workers().size() == 1
+                && found.inventories().values().stream()
+                        .flatMap(inventory -> inventory.shared().stream())
+                        .filter(setting -> setting.name().equals(InventorySource.ALLOW_DATA_LOSS))
+                        .anyMatch(setting -> Boolean.parseBoolean(setting.shown()));
     }
 
     /** SQL cannot tell a server's memory, so any size other than the default counts as a choice. */

@@ -152,6 +152,12 @@ public final class NodeMain implements Callable<Integer> {
         Future<String> deployed = vertx.deployVerticle(verticle, deployment);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, verticle, deployed), "trivet-stop"));
         if (!awaitStart(deployed)) {
+            if (!dev && role == null && settingsFile == null && System.getenv("TRIVET_NAME") == null) {
+                spec.commandLine()
+                        .getErr()
+                        .println("Pass the node's settings with --config FILE."
+                                + " To try Trivet without settings, run: trivet server --dev");
+            }
             return EXIT_START_FAILED;
         }
         if (verticle instanceof NodeVerticle node) {

@@ -14,6 +14,7 @@ import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,9 @@ class OneProgramIT {
 
         assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
         assertEquals(200, send("GET", "/", "").statusCode());
+        JsonObject diagnosis = new JsonObject(send("GET", "/v1/diagnosis", "").body());
+        assertEquals("warning", diagnosis.getString("status"), diagnosis::encode);
+        assertTrue(diagnosis.encode().contains("fsync is off on dev"), diagnosis::encode);
         assertTrue(Files.readString(temporary.resolve("postgres/data/embedded.conf"))
                 .contains("shared_buffers = '256MB'"));
         node.destroy();
@@ -152,15 +157,26 @@ class OneProgramIT {
         assertExits(143, "", node);
     }
 
+    @Test
+    void aNodeWithoutSettingsSuggestsTheDevelopmentMode() throws Exception {
+        assertExits(15, "trivet server --dev", startServer(0, "", List.of()));
+    }
+
     private Process start(int port, String directory, String... options) throws IOException {
+        return startServer(
+                port,
+                directory,
+                Stream.concat(Stream.of("--dev"), Stream.of(options)).toList());
+    }
+
+    private Process startServer(int port, String directory, List<String> options) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-cp",
                 System.getProperty("java.class.path"),
-                "io.trivet.server.NodeMain",
-                "--dev"));
-        words.addAll(List.of(options));
+                "io.trivet.server.NodeMain"));
+        words.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectErrorStream(true)
                 .redirectOutput(logs.resolve(processes.size() + ".log").toFile());
