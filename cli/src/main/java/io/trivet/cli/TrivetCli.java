@@ -1,11 +1,14 @@
 package io.trivet.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+
 import io.trivet.api.TrivetException;
 import io.trivet.certs.CertsCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -23,7 +26,7 @@ import picocli.CommandLine.Spec;
         description = "Runs a Trivet cluster, reads and writes its keys, and manages it.",
         customSynopsis = "trivet COMMAND [OPTIONS] [ARGUMENTS]",
         mixinStandardHelpOptions = true,
-        commandListHeading = "%nCommands:%n",
+        commandListHeading = "",
         footer = {
             "%nExamples:",
             "  trivet local -d",
@@ -163,6 +166,7 @@ public final class TrivetCli {
 
     private CommandLine allCommands() {
         CommandLine root = new CommandLine(this);
+        root.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> new CommandGroups(help).render());
         String version = TrivetCli.class.getPackage().getImplementationVersion();
         root.getCommandSpec().version("trivet " + Objects.requireNonNullElse(version, "(not packaged)"));
         commands.forEach((name, command) -> root.addSubcommand(name, command.get()));
@@ -214,10 +218,15 @@ public final class TrivetCli {
             if (!List.of("bash", "zsh").contains(shell)) {
                 throw new ParameterException(spec.commandLine(), "SHELL must be bash or zsh.");
             }
+            CommandSpec root = spec.root();
+            for (CompletionProvider provider : ServiceLoader.load(CompletionProvider.class)) {
+                provider.parsers().forEach((name, parser) -> {
+                    root.removeSubcommand(name);
+                    root.addSubcommand(name, parser.setCommandName(name));
+                });
+            }
             // The same script serves both shells.
-            spec.commandLine()
-                    .getOut()
-                    .println(AutoComplete.bash("trivet", spec.root().commandLine()));
+            spec.commandLine().getOut().println(AutoComplete.bash("trivet", root.commandLine()));
         }
     }
 }

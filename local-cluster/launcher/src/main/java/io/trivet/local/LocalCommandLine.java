@@ -73,6 +73,11 @@ final class LocalCommandLine {
         CommandSyntax.withHelpOption(root).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
     }
 
+    /** Adds the options of the default command, because you can give them without its name. */
+    static CommandLine forCompletion() {
+        return new LocalCommandLine("local").root.addMixin(DEFAULT_COMMAND, new ClusterCommands.Up());
+    }
+
     private void addGroup(String heading, LocalCommand... commands) {
         groups.put(heading, Stream.of(commands).map(this::add).toList());
     }

@@ -3,8 +3,12 @@ package io.trivet.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +58,36 @@ class CliUsageTest {
         help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "help " + command)
                 .out();
         assertTrue(help.startsWith("Usage: trivet " + command + " "), help);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Use keys and locks, get", "Back up, backup", "Set up and run nodes, server", "Other, completion"})
+    void theHelpGroupsTheCommands(String heading, String firstCommand) {
+        String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "--help").out();
+        assertTrue(help.contains("\n" + heading + ":\n  " + firstCommand + " "), help);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "server --d, --dev",
+        "refill --u, --unit",
+        "local unp, unpause",
+        "local --wo, --workers",
+        "local status --d, --data",
+        "put --if-a, --if-absent"
+    })
+    void bashCompletesTheLastWord(String line, String expected, @TempDir Path directory) throws IOException {
+        String completion = CliRun.of("http://127.0.0.1:1", "", new byte[0], "completion bash")
+                .out();
+        Path script = Files.writeString(directory.resolve("complete"), completion + """
+                COMP_LINE="trivet $1"
+                COMP_WORDS=($COMP_LINE)
+                COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+                _complete_trivet
+                echo "${COMPREPLY[@]}"
+                """);
+        Process bash = new ProcessBuilder("bash", script.toString(), line).start();
+        assertEquals(expected, bash.inputReader().readLine());
     }
 
     @Test
