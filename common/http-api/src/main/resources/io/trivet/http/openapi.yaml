@@ -88,7 +88,9 @@ paths:
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
             Trivet-Expires-At: { $ref: '#/components/headers/ExpiresAt' }
           content:
+            # Generators take the first type, so a generated client returns bytes.
             '*/*':
+              schema: { type: string, format: binary }
               example: hello
             application/json:
               schema:
@@ -116,7 +118,11 @@ paths:
         - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         content:
+          # Generated clients send the first type as their Content-Type.
+          application/octet-stream:
+            schema: { type: string, format: binary }
           '*/*':
+            schema: { type: string, format: binary }
             example: hello
       responses:
         '200':
@@ -181,8 +187,8 @@ paths:
       parameters:
         - name: increment
           in: query
-          description: The amount to add
-          schema: { type: integer, format: int64, default: 1 }
+          description: The amount to add. An empty value means 1.
+          schema: { type: integer, format: int64 }
           example: 5
           allowEmptyValue: true
         - name: touch
@@ -222,8 +228,8 @@ paths:
       parameters:
         - name: by
           in: query
-          description: The amount to add
-          schema: { type: integer, format: int64, default: 1 }
+          description: The amount to add. The default is 1.
+          schema: { type: integer, format: int64 }
           example: 5
         - name: increment
           in: query
@@ -1335,7 +1341,8 @@ paths:
         '200':
           description: The stream. Its last frame says whether the backup is complete.
           content:
-            application/vnd.trivet.backup-stream: {}
+            application/vnd.trivet.backup-stream:
+              schema: { type: string, format: binary }
         '400': { $ref: '#/components/responses/Malformed' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/backup/done:
@@ -1449,7 +1456,8 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema: { type: string, format: binary }
       responses:
         '200': { description: Changed keys with their versions }
         '400': { $ref: '#/components/responses/Malformed' }
@@ -1791,12 +1799,12 @@ components:
     Limit:
       name: limit
       in: query
-      description: The maximum number of entries on a page
-      schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+      description: The maximum number of entries on a page. The default is 100.
+      schema: { type: integer, minimum: 1, maximum: 1000 }
     IfMatch:
       name: If-Match
       in: header
-      description: Requires one of these ETags; `*` requires that the key exists. Weak tags never match.
+      description: Requires one of these ETags; `*` requires that the key exists. If all ETags are weak, you get 400.
       schema: { type: string }
       example: '"AAAAAAABAAAAAAAAAAAAAw"'
     IfNoneMatch:
@@ -2433,7 +2441,7 @@ components:
           type: string
           description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
         ttl: { type: string, description: 'The time to live of a put, a touch or a new counter' }
-        by: { type: integer, format: int64, default: 1, description: The amount of an increment }
+        by: { type: integer, format: int64, description: The amount of an increment. The default is 1. }
         min: { type: integer, format: int64, description: The lower limit of an increment }
         max: { type: integer, format: int64, description: The upper limit of an increment }
         version:
@@ -2524,7 +2532,7 @@ components:
           type: string
           description: The content type of a put. Defaults to text/plain for text and application/octet-stream for base64.
         ttl: { type: string, description: The time to live of a put or a new counter }
-        by: { type: integer, format: int64, default: 1, description: The amount of an increment }
+        by: { type: integer, format: int64, description: The amount of an increment. The default is 1. }
         min: { type: integer, format: int64, description: The lower limit of an increment }
         max: { type: integer, format: int64, description: The upper limit of an increment }
     TransactionResults:

@@ -141,6 +141,24 @@ class OpenApiTest {
         node.forEach(child -> collect(child, references));
     }
 
+    /** A generated client can neither send nor return a body without a schema. */
+    @Test
+    void everyBodyHasASchema() {
+        DOCUMENT.findValues("content")
+                .forEach(content -> content.forEach(body -> assertTrue(body.has("schema"), content::toString)));
+    }
+
+    /** Some generated clients send every default. A touch refuses an amount, and a snapshot refuses a limit. */
+    @Test
+    void parametersThatSomeRequestsRefuseHaveNoDefault() {
+        eachOperation(operation -> operation.parameters("query").forEach(parameter -> {
+            String name = operation.path() + "?" + parameter.get("name").asText();
+            if (name.matches("/v1/kv.*[?](increment|by|limit)")) {
+                assertFalse(parameter.get("schema").has("default"), name);
+            }
+        }));
+    }
+
     @Test
     void everyProblemIsListed() {
         Set<String> described = new TreeSet<>();
