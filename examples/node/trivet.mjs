@@ -11,8 +11,14 @@ export function uuid7() {
   return `${millis.slice(0, 8)}-${millis.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
+/** Returns the path of a key for `call`. Without the encoding, a "#", "?" or "%" would address another key. */
+export function keyPath(key) {
+  return `/v1/kv/${encodeURIComponent(key)}`;
+}
+
 /** Returns the status, the body and the headers. Give each call a new idempotency key, so that its write counts once. */
 export async function call(method, path, { body, key, headers, wait = 0 } = {}) {
+  if (/[# ]/.test(path)) throw new Error(`The path ${path} is not encoded. Nothing was changed. Use keyPath(key).`);
   headers = { ...AUTH, ...headers, ...(key && { "Idempotency-Key": key }) };
   const deadline = Date.now() + (wait + 20) * 1000;
   const untrusted = new Set();
@@ -105,12 +111,12 @@ export async function withLock(name, seconds, work) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
-  const visits = await call("POST", "/v1/kv/example/visits?increment=1", { key: uuid7() });
+  const visits = await call("POST", keyPath("example/visits") + "?increment=1", { key: uuid7() });
   if (visits.status >= 400) throw new Error(visits.text);
   console.log("Visits:", visits.text);
 
   for await (const [event, data] of watch("example/node/")) {
-    if (event === "ready") await call("PUT", "/v1/kv/example/node/greeting", { body: "hello", key: uuid7() });
+    if (event === "ready") await call("PUT", keyPath("example/node/greeting"), { body: "hello", key: uuid7() });
     if (event === "put") {
       console.log("Changed:", data.key, data.value.text);
       break;

@@ -11,8 +11,15 @@ def uuid7():
     return uuid.UUID(int=millis << 80 | 7 << 76 | secrets.randbits(12) << 64 | 2 << 62 | secrets.randbits(62))
 
 
+def key_path(key):
+    """Returns the path of a key for call(). Without the encoding, a "#", "?" or "%" would address another key."""
+    return "/v1/kv/" + urllib.parse.quote(key, safe="")
+
+
 def call(method, path, body=None, key=None, headers={}, wait=0):
     """Returns the status, the body and the headers. Give each call a new idempotency key, so that its write counts once."""
+    if "#" in path or " " in path:
+        raise ValueError(f"The path {path} is not encoded. Nothing was changed. Use key_path(key).")
     headers = {**AUTH, **headers, **({"Idempotency-Key": str(key)} if key else {})}
     deadline, in_doubt, new_keys, untrusted = time.monotonic() + wait + 20, False, 10, set()
     while time.monotonic() < deadline:
@@ -104,14 +111,14 @@ def lock(name, seconds=15):
 
 
 if __name__ == "__main__":
-    status, visits, _ = call("POST", "/v1/kv/example/visits?increment=1", key=uuid7())
+    status, visits, _ = call("POST", key_path("example/visits") + "?increment=1", key=uuid7())
     if status >= 400:
         raise SystemExit(visits.decode())
     print("Visits:", visits.decode())
 
     for event, data in watch("example/python/"):
         if event == "ready":
-            call("PUT", "/v1/kv/example/python/greeting", b"hello", key=uuid7())
+            call("PUT", key_path("example/python/greeting"), b"hello", key=uuid7())
         elif event == "put":
             print("Changed:", data["key"], data["value"]["text"])
             break
