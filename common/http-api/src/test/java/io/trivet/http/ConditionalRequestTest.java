@@ -48,7 +48,8 @@ class ConditionalRequestTest {
                 "If-Match: OLD & If-Match: NOW; 200; 200; 204; 412; 412; 412",
                 "If-Match: , OLD ,, NOW,; 200; 200; 204; 412; 412; 412",
                 "If-Match: *; 200; 200; 204; 412; 412; 412",
-                "If-Match: W/NOW; 412; 412; 412; 412; 412; 412",
+                "If-Match: W/NOW; 400; 400; 400; 400; 400; 400",
+                "If-Match: W/NOW, OLD; 412; 412; 412; 412; 412; 412",
                 "If-Match: \"of-another-server\"; 412; 412; 412; 412; 412; 412",
                 "If-Match: \"a,b\", NOW; 200; 200; 204; 412; 412; 412",
                 "If-None-Match: *; 412; 412; 412; 201; 201; 404",
@@ -89,7 +90,7 @@ class ConditionalRequestTest {
                 "If-None-Match: OLD; 200",
                 "If-Match: NOW; 200",
                 "If-Match: OLD; 412",
-                "If-Match: W/NOW; 412",
+                "If-Match: W/NOW, OLD; 412",
                 "If-Match: OLD & If-None-Match: NOW; 412",
                 "If-Match: NOW & If-None-Match: NOW; 304",
                 "If-Modified-Since: Sat, 01 Jan 2050 00:00:00 GMT; 200",
@@ -148,6 +149,17 @@ class ConditionalRequestTest {
         SERVER.put("/v1/kv/there", "3", field).problem(400, "malformed-header");
         SERVER.get("/v1/kv/there", field).problem(400, "malformed-header");
         SERVER.get("/v1/kv/there").hasBody("2");
+    }
+
+    @Test
+    void explainsAWeakEtagInReadsTransactionsAndBatches() {
+        SERVER.get("/v1/kv/there", "If-Match: W/" + now).problem(400, "unsupported-condition");
+        SERVER.call("POST", "/v1/txn", """
+                {"conditions": [{"key": "there", "if_match": "W/\\"a\\""}]}
+                """).problem(400, "unsupported-condition");
+        SERVER.call("POST", "/v1/batch", """
+                {"operations": [{"op": "delete", "key": "there", "if_match": "W/\\"a\\""}]}
+                """).problem(400, "unsupported-condition");
     }
 
     @Test

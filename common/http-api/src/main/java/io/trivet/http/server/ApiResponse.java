@@ -47,6 +47,8 @@ public final class ApiResponse {
 
     public static ApiResponse stream(String type, StreamedBody stream) {
         ApiResponse response = of(200).withHeader(HttpHeaders.CONTENT_TYPE, type);
+        // Otherwise nginx holds the stream back until its buffer is full.
+        response.withHeader("X-Accel-Buffering", "no");
         response.stream = Optional.of(stream);
         return response;
     }

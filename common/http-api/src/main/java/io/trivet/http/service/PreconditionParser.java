@@ -59,6 +59,13 @@ public final class PreconditionParser {
         if (list.any()) {
             return Match.ANY;
         }
+        // After a 412, the client would read the same weak tag again, and retry forever.
+        if (!weak && list.tags().stream().allMatch(EntityTags.Tag::weak)) {
+            throw new ProblemException(
+                    ProblemType.UNSUPPORTED_CONDITION,
+                    name + " has only weak ETags, which never match. Nothing was changed. A proxy adds the 'W/' when"
+                            + " it compresses a response. Turn off its compression, or remove the 'W/'.");
+        }
         List<RowStamp> stamps = list.tags().stream()
                 .filter(tag -> weak || !tag.weak())
                 .flatMap(tag -> EntityTags.toStamp(tag.opaque()).stream())

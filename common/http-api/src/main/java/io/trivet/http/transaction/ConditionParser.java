@@ -5,6 +5,7 @@ import io.trivet.core.data.Condition;
 import io.trivet.core.data.Precondition;
 import io.trivet.http.lock.LockParameters;
 import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.JsonReader;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.RequestFieldParser;
@@ -60,7 +61,10 @@ final class ConditionParser {
             return name.equals("if_match")
                     ? PreconditionParser.of(etag, Optional.empty())
                     : PreconditionParser.of(Optional.empty(), etag);
-        } catch (ProblemException aboutAHeader) {
+        } catch (ProblemException problem) {
+            if (problem.type() != ProblemType.MALFORMED_HEADER) {
+                throw problem;
+            }
             throw JsonReader.malformed("'" + name + "' must be * or an ETag, including the ETag's double quotes.");
         }
     }
