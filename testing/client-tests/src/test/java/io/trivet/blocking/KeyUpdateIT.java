@@ -2,6 +2,7 @@ package io.trivet.blocking;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.WriteOptions;
 import io.trivet.client.TrivetClient;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,26 @@ class KeyUpdateIT {
         assertThrows(IllegalArgumentException.class, () -> trivet.update("brief", Long.class, old -> 2L));
         assertEquals(1L, trivet.update("brief", Long.class, Optional::orElseThrow));
         assertEquals(Map.of(), trivet.updateAll(List.of(), Long.class, Map::clear));
+    }
+
+    @Test
+    void anUpdateKeepsAnExpiryThatIsSetWhileItsFunctionRuns() {
+        trivet.put("a", "1");
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> trivet.update("a", Long.class, old -> {
+                    trivet.touch("a", Duration.ofHours(1));
+                    return 2L;
+                }));
+        assertTrue(trivet.get("a").orElseThrow().expiresAt().isPresent());
+    }
+
+    @Test
+    void aLargeUpdateStaysWithinTheLimitOfConditions() {
+        List<String> keys = IntStream.range(0, 127).mapToObj(i -> "k" + i).toList();
+        trivet.updateAll(keys, Long.class, values -> keys.forEach(key -> values.put(key, 1L)));
+        trivet.updateAll(keys, Long.class, values -> values.replaceAll((key, old) -> old + 1));
+        assertEquals(Optional.of(2L), trivet.getJson("k126", Long.class));
     }
 
     @Test

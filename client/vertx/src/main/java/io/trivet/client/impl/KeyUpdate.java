@@ -11,6 +11,7 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public record KeyUpdate<T>(
         Consumer<Map<String, T>> change,
         long startNanos) {
     private static final long MAX_PAUSE_MILLIS = 250;
+    private static final int MAX_CONDITIONS = 128;
 
     /** Turns the function for one key into a change of a map. */
     public static <T> Consumer<Map<String, T>> ofOne(String key, Function<Optional<T>, T> change) {
@@ -65,12 +67,20 @@ public record KeyUpdate<T>(
         change.accept(values);
         OptionsCheck.require(keys.containsAll(values.keySet()), "keys", "lacks a key that the function has added");
         read.keySet().stream().filter(key -> !values.containsKey(key)).forEach(transaction::delete);
+        List<String> written = new ArrayList<>();
         values.forEach((key, value) -> {
             byte[] json = encoder.apply(key, value);
             if (!Arrays.equals(json, before.get(key))) {
                 transaction.put(key, Buffer.buffer(json), optionsToReplace(read.get(key)));
+                written.add(key);
             }
         });
+        // A put would clear the expiry of a concurrent touch, which changes only the version. The version cannot
+        // replace the ETag, because versions start again after a deletion.
+        written.stream()
+                .filter(read::containsKey)
+                .limit(MAX_CONDITIONS - keys.size())
+                .forEach(key -> transaction.ifVersion(key, read.get(key).version()));
         return transaction.commit().map(Optional.of(values)).recover(failure -> {
             long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             long timeoutMillis = client.dispatcher.options().getTimeout().toMillis();
