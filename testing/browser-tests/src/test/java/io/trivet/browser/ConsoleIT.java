@@ -141,12 +141,11 @@ final class ConsoleIT {
         screen.showView("keys");
         String markup = "<img src=x onerror=alert(1)>";
         screen.openKey(markup);
-        screen.save("Create", markup, "Saved as version 1");
+        screen.save(markup, "Saved as version 1");
         assertThat(page.locator("[data-replica]")).hasCount(3);
         assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         assertThat(page.locator("#key-list .keys")).containsText(markup);
-        screen.save("Create", "again", "does not hold");
-        screen.save("Save if unchanged", "2", "Saved as version 2");
+        screen.save("2", "Saved as version 2");
         assertThat(page.locator("#key-list .keys")).containsText(Pattern.compile("version 2, 1 byte(?!s)"));
         page.selectOption("#from", page.locator("[data-replica]").first().getAttribute("data-replica"));
         page.click("#key-detail form button");
@@ -162,7 +161,7 @@ final class ConsoleIT {
     void browsesFolders() {
         screen.showView("keys");
         screen.openKey("tree/leaf");
-        screen.save("Create", "green", "Saved as version 1");
+        screen.save("green", "Saved as version 1");
         page.click("#key-list .keys button:has-text('tree/folder')");
         assertThat(page.locator("#key-list .keys .mono")).hasText("tree/leaf");
         page.getByText("Parent folder").click();
@@ -175,10 +174,12 @@ final class ConsoleIT {
         screen.showView("keys");
         screen.openKey("watched");
         assertThat(page.locator("#key-detail")).containsText("Changes by any client appear here immediately");
-        screen.save("Create", "from the page", "Saved as version 1");
+        screen.save("from the page", "Saved as version 1");
         assertThat(latestChange()).containsText("version 1: from the page");
         cluster.put("watched", "from outside");
         assertThat(latestChange()).containsText("version 2: from outside");
+        screen.save("too late", "Nothing was saved");
+        assertThat(page.locator(".edit-conflict pre")).hasText("from outside");
         assertThat(page.locator(".replicas .pill").first()).hasText("All replicas agree");
         String leader = page.locator(".replica").filter(leads()).getAttribute("data-replica");
         cluster.run("pause", leader);

@@ -78,7 +78,7 @@ final class ConsoleProductionIT {
         String json = "{\"id\":12345678901234567890,\"a, \\\"{\":[]}";
         screen.showView("keys");
         screen.openKey("order");
-        screen.save("Create", json, "Saved as version 1");
+        screen.save(json, "Saved as version 1");
         assertEquals("{\n  \"id\": 12345678901234567890,\n  \"a, \\\"{\": []\n}", page.textContent(".formatted pre"));
         page.click("[data-key-act=Delete]");
         screen.answer(false);

@@ -48,9 +48,9 @@ record ConsoleScreen(Page page) {
         assertThat(page.locator("#key-detail .message")).not().hasText("Reading …");
     }
 
-    void save(String button, String value, String expectedMessage) {
+    void save(String value, String expectedMessage) {
         page.fill("#value", value);
-        page.click("[data-key-act=\"" + button + "\"]");
+        page.click("[data-key-act=Save]");
         assertThat(page.locator("#key-detail .message")).containsText(expectedMessage);
     }
 

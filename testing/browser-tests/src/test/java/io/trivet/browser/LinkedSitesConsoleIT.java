@@ -57,6 +57,6 @@ final class LinkedSitesConsoleIT {
         ConsoleScreen screen = new ConsoleScreen(page);
         screen.showView("keys");
         screen.openKey("shared/plum");
-        screen.save("Save", value, "Saved as version");
+        screen.save(value, "Saved as version");
     }
 }

@@ -18,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,7 +98,7 @@ final class ValueEditorIT {
         store("text/csv", "a\r\nb");
         screen.openKey(KEY);
         assertThat(page.locator("#value")).hasValue("a\nb");
-        screen.save("Save", "a\nc", "Saved as version");
+        screen.save("a\nc", "Saved as version");
         APIResponse saved = page.request().get(address());
         assertEquals("a\r\nc", saved.text());
         assertEquals("text/csv", saved.headers().get("content-type"));
@@ -145,11 +147,60 @@ final class ValueEditorIT {
         return new Route.FulfillOptions().setStatus(404).setBody("{}");
     }
 
-    /** Otherwise "Save if unchanged" would overwrite a value that the user has never seen. */
     @Test
-    void typingDuringAReadDisablesTheConditionalSave() {
+    void overwritesAnotherClientsChangeOnlyAfterShowingIt() {
         store("text/csv", "a");
         screen.openKey(KEY);
+        store("text/csv", "theirs");
+        screen.save("mine", "Nothing was saved");
+        assertThat(page.locator(".edit-conflict pre")).hasText("theirs");
+        assertEquals("theirs", page.request().get(address()).text());
+        screen.screenshot("edit-conflict");
+
+        store("text/plain", "theirs again");
+        page.click("[data-key-act=Overwrite]");
+        assertThat(page.locator(".edit-conflict pre")).hasText("theirs again");
+        page.click("[data-key-act=Overwrite]");
+        assertThat(message()).containsText("Saved as version");
+        assertThat(page.locator(".edit-conflict")).isHidden();
+        APIResponse saved = page.request().get(address());
+        assertEquals("mine", saved.text());
+        assertEquals("text/plain", saved.headers().get("content-type"));
+    }
+
+    @Test
+    void keepsAKeyThatAnotherClientCreated() {
+        page.request().delete(address());
+        screen.openKey(KEY);
+        page.fill("#value", "mine");
+        page.click("#key-detail form button");
+        assertThat(message()).hasText("The key does not exist.");
+        assertThat(page.locator("#value")).hasValue("mine");
+        store("text/csv", "theirs");
+        screen.save("mine", "Nothing was saved");
+        page.click("[data-key-act='Discard my text']");
+        assertThat(page.locator("#value")).hasValue("theirs");
+        screen.save("ours", "Saved as version");
+    }
+
+    @Test
+    void savesBehindAProxyThatWeakensEtags() {
+        store("text/csv", "a");
+        page.route(address(), route -> {
+            APIResponse response = route.fetch();
+            Map<String, String> headers = new HashMap<>(response.headers());
+            headers.computeIfPresent("etag", (name, etag) -> "W/" + etag);
+            route.fulfill(new Route.FulfillOptions().setResponse(response).setHeaders(headers));
+        });
+        screen.openKey(KEY);
+        screen.save("b", "Saved as version");
+    }
+
+    @Test
+    void typingDuringAReadKeepsTheTextAndTheStoredValue() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+        store("text/csv", "theirs");
         List<Route> held = new ArrayList<>();
         // Do not use setTimes(1): Playwright resumes the held request when such a route expires.
         page.route(address(), route -> {
@@ -163,19 +214,17 @@ final class ValueEditorIT {
         page.waitForCondition(() -> !held.isEmpty());
         page.fill("#value", "typed");
         held.get(0).resume();
-        assertThat(message()).containsText("not shown, because you typed");
+        assertThat(message()).containsText("You typed during the read");
         assertThat(page.locator("#value")).hasValue("typed");
-        assertThat(page.locator("[data-key-act='Save if unchanged']")).isDisabled();
-        page.click("[data-key-act=Save]");
-        assertThat(message()).containsText("Saved as version");
-        assertThat(page.locator("[data-key-act='Save if unchanged']")).isEnabled();
+        assertThat(page.locator(".edit-conflict pre")).hasText("theirs");
+        screen.save("typed", "Nothing was saved");
     }
 
     @Test
     void savesAsciiAsUtf8() {
         store("text/plain; charset=us-ascii", "a");
         screen.openKey(KEY);
-        screen.save("Save", "ä", "Saved as version");
+        screen.save("ä", "Saved as version");
         APIResponse saved = page.request().get(address());
         assertEquals("ä", saved.text());
         assertEquals("text/plain; charset=utf-8", saved.headers().get("content-type"));
@@ -186,7 +235,7 @@ final class ValueEditorIT {
         store("text/csv", "a");
         screen.openKey(KEY);
         touch("5h");
-        screen.save("Save if unchanged", "b", "Saved as version");
+        screen.save("b", "Saved as version");
         String expiry = page.request().get(address()).headers().get("trivet-expires-at");
         assertTrue(Instant.parse(expiry).isAfter(Instant.now().plus(Duration.ofHours(4))), expiry);
     }
@@ -196,11 +245,9 @@ final class ValueEditorIT {
         store("text/csv", "a");
         screen.openKey(KEY);
         touch("1ms");
-        screen.save("Save", "typed", "Use 'Create' to store it again");
-        page.click("#key-detail form button");
-        assertThat(message()).hasText("The key does not exist.");
-        assertThat(page.locator("#value")).hasValue("typed");
-        page.click("[data-key-act=Create]");
+        page.waitForCondition(() -> page.request().get(address()).status() == 404);
+        screen.save("typed", "Nothing was saved");
+        page.click("[data-key-act='Create again']");
         assertThat(message()).containsText("Saved as version");
         assertEquals("typed", page.request().get(address()).text());
     }
@@ -209,11 +256,11 @@ final class ValueEditorIT {
     void canBeSavedAgainAfterADoubleClick() {
         store("text/csv", "a");
         screen.openKey(KEY);
-        Locator save = page.locator("[data-key-act='Save if unchanged']");
+        Locator save = page.locator("[data-key-act=Save]");
         save.focus();
         save.evaluate("button => { button.click(); button.click(); }");
         assertThat(message()).containsText("Saved as version");
         assertThat(save).isFocused();
-        screen.save("Save if unchanged", "b", "Saved as version");
+        screen.save("b", "Saved as version");
     }
 }

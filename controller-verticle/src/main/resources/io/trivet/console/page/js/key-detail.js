@@ -41,21 +41,18 @@ function openKey(store, key, root, onChange) {
   const replicaRoot = h("div", { class: "replicas" });
   const changeRoot = h("div");
   const readButton = h("button", {}, "Read");
-  const saveButton = actionButton("Save", () => write(loaded, {}));
-  const saveIfUnchangedButton = actionButton("Save if unchanged",
-    () => write(loaded, loaded.etag === undefined ? { "If-None-Match": "*" } : { "If-Match": loaded.etag }),
-    "Saves only if the key has not changed since you read it");
-  const otherButtons = [
-    actionButton("Create", () => write(NO_VALUE, { "If-None-Match": "*" }), "Saves only if the key does not exist"),
-    actionButton("Delete", deleteKey)];
+  const saveButton = actionButton("Save", () => write(loaded));
+  const deleteButton = actionButton("Delete", deleteKey);
+  const editConflict = h("div", { class: "edit-conflict", hidden: true });
   show(root,
     h("h2", { class: "mono key-name" }, key),
     versionRoot,
     h("form", { class: "line", onsubmit: (event) => { event.preventDefault(); read(); } },
       h("label", { for: "from" }, "Read"), source.select, readButton),
     h("label", { for: "value", class: "small soft" }, "Value"), value,
-    h("div", { class: "actions", hidden: isReadOnly }, saveButton, saveIfUnchangedButton, otherButtons),
+    h("div", { class: "actions", hidden: isReadOnly }, saveButton, deleteButton),
     statusLine,
+    editConflict,
     formatted,
     h("h3", {}, "Replicas"), replicaRoot,
     h("h3", {}, "Live changes"), changeRoot);
@@ -68,14 +65,14 @@ function openKey(store, key, root, onChange) {
 
   function setLoaded(found) {
     loaded = found;
+    editConflict.hidden = true;
     enableButtons(true);
   }
 
   /** Saving stays disabled for a value that is unread or not plain text. The text area would corrupt it. */
   function enableButtons(isIdle) {
-    [readButton, ...otherButtons].forEach((button) => { button.disabled = !isIdle; });
+    [readButton, deleteButton, ...editConflict.querySelectorAll("button")].forEach((button) => { button.disabled = !isIdle; });
     saveButton.disabled = !isIdle || loaded.readOnlyReason !== undefined;
-    saveIfUnchangedButton.disabled = saveButton.disabled || loaded.isHiddenByEdit === true;
   }
 
   /** Keeps the text area's content if the user types during the read, or if the key does not exist. */
@@ -92,13 +89,40 @@ function openKey(store, key, root, onChange) {
         setLoaded(found);
         return "The key does not exist.";
       }
-      const isHiddenByEdit = value.value !== before;
-      setLoaded({ ...found, isHiddenByEdit });
-      value.value = isHiddenByEdit ? value.value : found.text;
-      showFormatted();
-      return describe(isReadOnly ? { ...loaded, readOnlyReason: undefined } : loaded);
+      if (value.value !== before) {
+        showConflict(found);
+        return "You typed during the read, so the stored value is shown below your text.";
+      }
+      return edit(found);
     });
     replicaView.refresh();
+  }
+
+  /** Puts a value into the text area, and returns the text for the status line. */
+  function edit(found) {
+    setLoaded(found);
+    value.value = found.text;
+    showFormatted();
+    return describe(isReadOnly ? { ...found, readOnlyReason: undefined } : found);
+  }
+
+  /** Lets the user choose between the typed text and the stored value. An overwrite is conditional too. */
+  function showConflict(stored) {
+    editConflict.hidden = false;
+    if (stored === NO_VALUE) {
+      show(editConflict,
+        h("p", {}, "The key was deleted or has expired. You can create it again with your text, without an expiry."),
+        h("div", { class: "actions" }, actionButton("Create again", () => write({ ...loaded, etag: undefined }))));
+      return;
+    }
+    const isEditable = stored.readOnlyReason === undefined;
+    show(editConflict,
+      h("p", {}, h("strong", {}, `Version ${stored.version} is stored now. `),
+        isEditable ? "Copy what you need into your text before you overwrite it." : `${stored.readOnlyReason}, so you cannot overwrite it here.`),
+      h("pre", { class: "mono", tabindex: "0" }, stored.text),
+      h("div", { class: "actions" },
+        isEditable && actionButton("Overwrite", () => write(stored)),
+        actionButton("Discard my text", () => runWithStatus("Reading …", async () => stored, edit))));
   }
 
   function showFormatted() {
@@ -113,8 +137,8 @@ function openKey(store, key, root, onChange) {
     }
   }
 
-  function write(base, condition) {
-    return change("Saving …", () => save(path, value.value, base, condition),
+  function write(base) {
+    return change("Saving …", () => save(path, value.value, base),
       ({ version }) => `Saved as version ${version} on a majority of the replicas.`);
   }
 
@@ -135,7 +159,7 @@ function openKey(store, key, root, onChange) {
     const focused = document.activeElement;
     enableButtons(false);
     await runWithStatus(progressText, request, (result) => {
-      loaded = { ...result, isHiddenByEdit: false };
+      setLoaded(result);
       return onSuccess(result);
     });
     enableButtons(true);
@@ -157,6 +181,9 @@ function openKey(store, key, root, onChange) {
     if (requestNumber === latestRequest) {
       statusLine.classList.toggle("error", failure !== undefined);
       setText(statusLine, failure === undefined ? onSuccess(result) : failure.message);
+      if (failure?.stored !== undefined) {
+        showConflict(failure.stored);
+      }
     }
   }
 
@@ -168,13 +195,12 @@ function openKey(store, key, root, onChange) {
   };
 }
 
-function actionButton(text, onclick, title) {
-  return h("button", { type: "button", onclick, title, "data-key-act": text }, text);
+function actionButton(text, onclick) {
+  return h("button", { type: "button", onclick, "data-key-act": text }, text);
 }
 
-function describe({ version, replica, expiresAt, readOnlyReason, isHiddenByEdit }) {
+function describe({ version, replica, expiresAt, readOnlyReason }) {
   return `Version ${version}, from ${replica}.`
-    + (isHiddenByEdit ? " The value is not shown, because you typed during the read." : "")
     + (expiresAt === undefined ? "" : ` The key expires at ${formatTime(expiresAt)}.`)
     + (readOnlyReason === undefined ? "" : ` ${readOnlyReason}, so you can delete it here but not edit it.`);
 }

@@ -22,12 +22,17 @@ export async function load(path) {
   return {
     ...textOf(await response.arrayBuffer()),
     ...typeOf(headers),
-    etag: headers.get("ETag"),
+    etag: etagOf(headers),
     version: headers.get("Trivet-Version"),
     replica: headers.get("Trivet-Replica"),
     // Converted to the browser's clock, which may differ from the cluster's.
     expiresAt: remainingMillis === undefined ? undefined : Date.now() + remainingMillis,
   };
+}
+
+/** A proxy that compresses marks the ETag as weak, and If-Match refuses a weak ETag. */
+function etagOf(headers) {
+  return headers.get("ETag")?.replace(/^W\//, "");
 }
 
 /** In milliseconds, or undefined if the key never expires. */
@@ -54,30 +59,48 @@ function textOf(bytes) {
   }
 }
 
-/** Replaces the value that was read before. Keeps its content type, line endings and remaining TTL. */
-export async function save(path, text, before, condition) {
-  const ttl = before.etag === undefined ? "" : await ttlQuery(path, before);
-  const response = await call(path + ttl, {
+/**
+ * Replaces the value that was read before. Keeps its content type, line endings and remaining TTL.
+ * If the key has changed since that read, it throws an error whose field `stored` has the current value.
+ */
+export async function save(path, text, before) {
+  const isNew = before.etag === undefined;
+  const ttl = isNew ? "" : await ttlQuery(path);
+  const put = (condition) => call(path + ttl, {
     method: "PUT",
     body: text.replaceAll("\n", before.lineEnd),
     headers: { "Content-Type": before.type, ...condition },
   });
+  let response = await put(isNew ? { "If-None-Match": "*" } : { "If-Match": before.etag });
+  if (response.status === 412) {
+    throw conflictWith(await load(path));
+  }
+  // A shared prefix without a home refuses If-None-Match, so only a read can check that the key is still absent.
+  if (isNew && response.status === 409) {
+    const stored = await load(path);
+    if (stored !== NO_VALUE) {
+      throw conflictWith(stored);
+    }
+    response = await put({});
+  }
   await throwIfFailed(response);
-  return { ...before, text, etag: response.headers.get("ETag") ?? before.etag, version: response.headers.get("Trivet-Version") };
+  return { ...before, text, etag: etagOf(response.headers) ?? before.etag, version: response.headers.get("Trivet-Version") };
+}
+
+function conflictWith(stored) {
+  return Object.assign(new Error("The key has changed since you read it. Nothing was saved."), { stored });
 }
 
 /** A PUT without a TTL would remove the expiry. The TTL is read again, because a touch does not change the ETag. */
-async function ttlQuery(path, before) {
+async function ttlQuery(path) {
   const response = await call(path, { method: "HEAD" });
-  if (response.status === 404 && before.expiresAt === undefined) {
-    return "";
+  if (response.status === 404) {
+    throw conflictWith(NO_VALUE);
   }
-  if (response.status !== 404) {
-    await throwIfFailed(response);
-  }
-  const remainingMillis = response.ok ? remainingTtl(response.headers) : 0;
+  await throwIfFailed(response);
+  const remainingMillis = remainingTtl(response.headers);
   if (remainingMillis < 1) {
-    throw new Error("The key has expired. Nothing was saved. Use 'Create' to store it again.");
+    throw conflictWith(NO_VALUE);
   }
   return remainingMillis === undefined ? "" : `?ttl=${remainingMillis}ms`;
 }
