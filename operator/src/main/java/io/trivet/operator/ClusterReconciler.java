@@ -36,6 +36,9 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
 
     static final Duration WHILE_IDLE = Duration.ofSeconds(10);
 
+    /** Kubernetes names every mistake of a pod template, which can be more text than a status may hold. */
+    private static final int MAX_FAILURE_LENGTH = 2000;
+
     private final Vertx vertx;
     private final Map<String, ClusterObjects.Applied> recent = new ConcurrentHashMap<>();
 
@@ -45,8 +48,12 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
 
     @Override
     public UpdateControl<ClusterResource> reconcile(ClusterResource resource, Context<ClusterResource> context) {
-        DesiredCluster cluster = resource.desired();
         ClusterObjects objects = new ClusterObjects(context.getClient(), resource, recent);
+        StatusWriter writer = new StatusWriter(resource);
+        if (resource.hasOversizedSpec()) {
+            return writer.write(writer.statusOfOversizedSpec(), objects);
+        }
+        DesiredCluster cluster = resource.desired();
         List<String> problems = new ArrayList<>();
         if (!cluster.isPaused()) {
             updateObjects(cluster, objects, problems);
@@ -81,18 +88,13 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
             WorkerZones.risk(seen.report().orElseThrow().workers(), zones, cluster.replicationFactor())
                     .ifPresent(problems::add);
         }
-        StatusWriter writer = new StatusWriter(resource);
         Optional<ClusterSites.Linked> linked = sites(cluster, workers, seen, problems)
                 .reconcile(access == Access.OPEN, writer.hadCondition(ClusterSites.Linked.TYPE));
         Optional<String> lastBackup =
                 cluster.has("/backup") ? JobFacts.checkBackups(objects, problems) : Optional.empty();
         ClusterResource.Status status = writer.status(seen, step, access, problems, lastBackup, linked);
-        writer.reportChanges(objects);
-        boolean changed = !status.equals(resource.getStatus());
-        resource.setStatus(status);
-        UpdateControl<ClusterResource> control =
-                changed ? UpdateControl.patchStatus(resource) : UpdateControl.noUpdate();
-        return control.rescheduleAfter(step.action() == Step.Action.NONE ? WHILE_IDLE : WHILE_WORKING);
+        return writer.write(status, objects)
+                .rescheduleAfter(step.action() == Step.Action.NONE ? WHILE_IDLE : WHILE_WORKING);
     }
 
     private static void updateObjects(DesiredCluster cluster, ClusterObjects objects, List<String> problems) {
@@ -161,8 +163,9 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
     }
 
     private static String describe(RuntimeException failure) {
-        return failure instanceof KubernetesClientException refusal && refusal.getStatus() != null
-                ? refusal.getStatus().getMessage()
+        String message = failure instanceof KubernetesClientException refusal && refusal.getStatus() != null
+                ? String.valueOf(refusal.getStatus().getMessage())
                 : String.valueOf(failure.getMessage());
+        return message.length() > MAX_FAILURE_LENGTH ? message.substring(0, MAX_FAILURE_LENGTH) + "..." : message;
     }
 }

@@ -31,6 +31,11 @@ public final class ClusterResource extends CustomResource<ObjectNode, ClusterRes
         static final Status NONE = new Status(null, 0, null, null, null, null, null, List.of());
     }
 
+    /** The definition requires a spec, so only {@link SpecSizeLimit} can have removed it. */
+    boolean hasOversizedSpec() {
+        return getSpec() == null;
+    }
+
     DesiredCluster desired() {
         return new DesiredCluster(getMetadata().getName(), getMetadata().getNamespace(), getSpec());
     }

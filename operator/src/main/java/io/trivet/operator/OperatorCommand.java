@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.Operator;
@@ -65,10 +66,7 @@ public final class OperatorCommand implements Runnable {
         Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(1)
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(1)));
-        // The next run repeats a failed request, on the basis of newer facts.
-        Config config = new ConfigBuilder().withRequestRetryBackoffLimit(1).build();
-        Operator operator = new Operator(settings -> settings.withKubernetesClient(
-                        new KubernetesClientBuilder().withConfig(config).build())
+        Operator operator = new Operator(settings -> settings.withKubernetesClient(newClient())
                 .withConcurrentReconciliationThreads(8)
                 .withUseSSAToPatchPrimaryResource(false)
                 .withLeaderElectionConfiguration(LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(lease)
@@ -87,6 +85,15 @@ public final class OperatorCommand implements Runnable {
                         .end())
                 .listen(HEALTH_PORT)
                 .await();
+    }
+
+    static KubernetesClient newClient() {
+        // The next run repeats a failed request, on the basis of newer facts.
+        Config config = new ConfigBuilder().withRequestRetryBackoffLimit(1).build();
+        return new KubernetesClientBuilder()
+                .withConfig(config)
+                .withKubernetesSerialization(new SpecSizeLimit())
+                .build();
     }
 
     @Command(name = "secrets", description = "Prints new Secrets for the plain manifests, which need no operator.")

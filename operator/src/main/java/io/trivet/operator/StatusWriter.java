@@ -1,6 +1,7 @@
 package io.trivet.operator;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.trivet.operator.ClusterResource.Status;
 import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.plan.ClusterReport;
@@ -91,6 +92,27 @@ final class StatusWriter {
                 conditions);
     }
 
+    Status statusOfOversizedSpec() {
+        String reason = "SpecTooLarge";
+        List<Condition> conditions = new ArrayList<>(List.of(
+                condition("Ready", "Unknown", reason, "The operator does not observe the cluster."),
+                condition("Progressing", "Unknown", reason, "The operator waits for a smaller spec."),
+                condition("Degraded", "True", reason, SpecSizeLimit.REFUSAL)));
+        // Later runs learn from this condition that the cluster was linked.
+        previous.conditions().stream()
+                .filter(old -> old.getType().equals(ClusterSites.Linked.TYPE))
+                .forEach(conditions::add);
+        return new Status(
+                resource.getMetadata().getGeneration(),
+                previous.workers(),
+                null,
+                previous.selector(),
+                previous.version(),
+                previous.lastBackup(),
+                SpecSizeLimit.REFUSAL,
+                conditions);
+    }
+
     boolean hadCondition(String type) {
         return previous.conditions().stream().anyMatch(old -> old.getType().equals(type));
     }
@@ -177,12 +199,15 @@ final class StatusWriter {
         return message.replaceAll("(?<![-\\w])\\d+", "");
     }
 
-    void reportChanges(ClusterObjects objects) {
+    UpdateControl<ClusterResource> write(Status status, ClusterObjects objects) {
         for (Condition change : changes) {
             boolean warning =
                     change.getType().equals("Degraded") && change.getStatus().equals("True");
             LOG.info("{}/{}: {}", cluster.namespace(), cluster.name(), change.getMessage());
             objects.report(warning ? "Warning" : "Normal", change.getReason(), change.getMessage());
         }
+        boolean changed = !status.equals(resource.getStatus());
+        resource.setStatus(status);
+        return changed ? UpdateControl.patchStatus(resource) : UpdateControl.noUpdate();
     }
 }
