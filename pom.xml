@@ -65,6 +65,7 @@
     <fabric8.version>7.9.0</fabric8.version>
     <operator-sdk.version>5.5.0</operator-sdk.version>
     <jetcd.version>0.8.7</jetcd.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <playwright.version>1.64.0</playwright.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>

@@ -33,7 +33,7 @@ jobs:
           cache: maven
       # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
       - if: contains(matrix.steps, 'slow')
-        run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer
+        run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer nginx
       - if: contains(matrix.steps, 'consul')
         run: sudo apt-get update && sudo apt-get install -y haproxy patroni postgresql python3-consul
       - uses: mamba-org/setup-micromamba@v2
