@@ -37,6 +37,7 @@ final class PostgresSupervisor {
 
     private final Context context = Vertx.currentContext();
     private final Path dataDir;
+    private final WorkerExit exit;
     private final Optional<Long> memory;
     private final Map<String, String> settings;
     private final ScheduledExecutorService thread =
@@ -47,8 +48,9 @@ final class PostgresSupervisor {
     private PostgresBinaries binaries;
     private long binariesModifiedAt;
 
-    PostgresSupervisor(Path dataDir, WorkerSettings worker, Metrics metrics) {
+    PostgresSupervisor(Path dataDir, WorkerSettings worker, Metrics metrics, WorkerExit exit) {
         this.dataDir = dataDir;
+        this.exit = exit;
         this.memory = worker.memory().total();
         this.settings = Map.of(
                 "max_connections",
@@ -156,9 +158,15 @@ final class PostgresSupervisor {
     private void schedule(long millis, Runnable step) {
         Runnable guarded = () -> {
             try {
-                step.run();
+                if (postgres.orElseThrow().hasLostDatabase()) {
+                    exit.databaseVanished(dataDir);
+                } else {
+                    step.run();
+                }
             } catch (RuntimeException failure) {
-                restartLater(WorkerExit.messageOf(failure));
+                if (!exit.exitIfDamaged(failure)) {
+                    restartLater(WorkerExit.messageOf(failure));
+                }
             }
         };
         thread.schedule(guarded, millis, TimeUnit.MILLISECONDS);

@@ -3,10 +3,12 @@ package io.trivet.worker;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ProcessExit;
+import io.trivet.postgres.PostgresException;
 import io.trivet.server.NodeMain;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.worker.store.StoreException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -26,7 +28,30 @@ public record WorkerExit(ProcessExit process) {
     }
 
     void startFailed(Throwable cause) {
-        process.exit(NodeMain.EXIT_START_FAILED, messageOf(cause));
+        if (!exitIfDamaged(cause)) {
+            process.exit(NodeMain.EXIT_START_FAILED, messageOf(cause));
+        }
+    }
+
+    /** Returns true if the worker is exiting, because its own PostgreSQL can never start again. */
+    boolean exitIfDamaged(Throwable cause) {
+        if (cause instanceof PostgresException failure && failure.isDamage()) {
+            process.exit(
+                    ProcessExit.NEEDS_OPERATOR,
+                    failure.getMessage()
+                            + "\nThe database is damaged. The worker has deleted nothing. To set the database aside and"
+                            + " get the keys from the other workers, " + REFILL);
+            return true;
+        }
+        return false;
+    }
+
+    void databaseVanished(Path dataDir) {
+        process.exit(
+                ProcessExit.NEEDS_OPERATOR,
+                "the database in " + dataDir
+                        + " was deleted or replaced while this worker ran. Check that the disk is mounted, and start"
+                        + " the worker. If the directory is empty, the other workers then refill it.");
     }
 
     void joinFailed(Throwable cause) {

@@ -49,6 +49,7 @@ public final class OwnPostgres implements AutoCloseable {
     private final DataDirectory files;
     private final Map<Path, FileChannel> locks = new HashMap<>();
     private Optional<Process> exitWatcher = Optional.empty();
+    private Optional<Object> lockedInode = Optional.empty();
     private long logOffset;
 
     private OwnPostgres(Path dataDir) {
@@ -84,10 +85,27 @@ public final class OwnPostgres implements AutoCloseable {
      * file elsewhere in this process, because closing any descriptor of a file releases the lock (F11).
      */
     private void lockDatabase() {
-        Path controlFile = files.data().resolve("global/pg_control");
-        if (Files.exists(controlFile) && !locks.containsKey(controlFile)) {
-            lockFile(controlFile);
+        if (Files.exists(controlFile()) && !locks.containsKey(controlFile())) {
+            lockFile(controlFile());
+            lockedInode = controlFileInode();
         }
+    }
+
+    /** Whether the locked database was deleted or replaced. A running server would go on with its open files. */
+    public boolean hasLostDatabase() {
+        return lockedInode.isPresent() && !lockedInode.equals(controlFileInode());
+    }
+
+    private Optional<Object> controlFileInode() {
+        return PostgresException.wrapIo(
+                "Cannot check " + controlFile(),
+                () -> Files.notExists(controlFile())
+                        ? Optional.empty()
+                        : Optional.ofNullable(Files.getAttribute(controlFile(), "fileKey")));
+    }
+
+    private Path controlFile() {
+        return files.data().resolve("global/pg_control");
     }
 
     private void lockFile(Path file) {

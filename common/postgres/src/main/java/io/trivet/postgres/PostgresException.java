@@ -17,6 +17,13 @@ public final class PostgresException extends RuntimeException {
             "AccessDeniedException", "access is denied",
             "Address already in use", "its port is in use by another program");
 
+    /** PostgreSQL refuses to start with these texts if its WAL or its control file is missing or corrupt. */
+    private static final List<String> SIGNS_OF_DAMAGE = List.of(
+            "could not locate a valid checkpoint record",
+            "required WAL directory",
+            "incorrect checksum in control file",
+            "pg_control\": No such file");
+
     public PostgresException(String message) {
         super(message);
     }
@@ -58,6 +65,11 @@ public final class PostgresException extends RuntimeException {
                 .map(known -> ": " + known.getValue())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Whether the database is so damaged that no further start can succeed. */
+    public boolean isDamage() {
+        return SIGNS_OF_DAMAGE.stream().anyMatch(getMessage()::contains);
     }
 
     boolean isPortInUse() {

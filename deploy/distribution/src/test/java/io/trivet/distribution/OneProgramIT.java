@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +91,14 @@ class OneProgramIT {
         }
         assertTrue(Files.exists(dataDir.resolve("postgres/cluster-id")));
 
+        Path wal = postgres().home().resolve("data/pg_wal");
+        try (DirectoryStream<Path> segments = Files.newDirectoryStream(wal, "0*")) {
+            for (Path segment : segments) {
+                Files.delete(segment);
+            }
+        }
+        assertExits(3, "run 'trivet refill'", start(0, dataDir.toString()));
+
         Files.writeString(postgres().home().resolve("data/PG_VERSION"), "13\n");
         assertExits(2, "PostgreSQL 13, which is not installed", start(0, dataDir.toString(), "--check"));
     }
@@ -120,6 +129,20 @@ class OneProgramIT {
             frozen.unpause();
         }
         awaitValue();
+    }
+
+    @Test
+    void aNodeExitsIfItsFilesVanish() throws Exception {
+        Process node = start(0, dataDir.toString());
+        await(() -> send("PUT", "/v1/kv/plum", "ripe").statusCode() < 300);
+        ProcessControl server = postgres().process().orElseThrow();
+
+        // Unlike a deletion, a move cannot collide with the server's writes.
+        Files.move(OwnPostgres.home(dataDir), dataDir.resolve("gone"));
+
+        assertExits(3, "was deleted or replaced", node);
+        await(() -> !server.isAlive());
+        assertFalse(Files.exists(OwnPostgres.home(dataDir).resolve("data")));
     }
 
     @Test
