@@ -41,7 +41,11 @@ final class OidcDiscovery {
         settings.authorities()
                 .ifPresent(file -> options.setTrustOptions(
                         new PemTrustOptions().addCertPath(file.toAbsolutePath().toString())));
-        HttpClient client = vertx.createHttpClient(options);
+        HttpClient client = vertx.httpClientBuilder()
+                .with(options)
+                // The request reports a reset connection. Without a handler, Vert.x would also log an error.
+                .withConnectHandler(connection -> connection.exceptionHandler(broken -> {}))
+                .build();
         return Future.succeededFuture(settings.issuer().toString().replaceFirst("/$", ""))
                 .compose(issuer -> get(client, issuer + "/.well-known/openid-configuration"))
                 .compose(document -> get(client, keysUrl(new JsonObject(document))))

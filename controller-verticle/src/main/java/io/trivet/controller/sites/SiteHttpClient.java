@@ -107,7 +107,11 @@ final class SiteHttpClient {
             authorities.ifPresent(
                     pem -> options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(pem))));
             client.ifPresent(HttpClient::close);
-            client = Optional.of(vertx.createHttpClient(options));
+            client = Optional.of(vertx.httpClientBuilder()
+                    .with(options)
+                    // The request reports a reset connection. Without a handler, Vert.x would also log an error.
+                    .withConnectHandler(connection -> connection.exceptionHandler(broken -> {}))
+                    .build());
             trusted = authorities;
         }
         return client.get();
