@@ -56,16 +56,20 @@ final class EventDetector {
         NodeStatus earlier = before.nodes().get(name);
         if (earlier == null) {
             add(Kind.INFO, name, name + " has joined the cluster.");
-        } else if (node.role() == Role.CONTROLLER
-                && earlier.health() == NodeHealth.UP
-                && node.health() != NodeHealth.UP) {
+        } else if (hasFallenSilent(earlier, node) && isLeaving(node)) {
+            add(Kind.INFO, name, name + " has shut down.");
+        } else if (hasFallenSilent(earlier, node) && node.role() == Role.CONTROLLER) {
             add(Kind.FAILURE, name, name + " stopped answering; reads and writes do not need it.");
         } else if (isLeaving(node) && !isLeaving(earlier)) {
             add(Kind.INFO, name, name + " is shutting down.");
         }
     }
 
-    private static boolean isLeaving(NodeStatus node) {
+    private static boolean hasFallenSilent(NodeStatus earlier, NodeStatus later) {
+        return earlier.health() == NodeHealth.UP && later.health() != NodeHealth.UP;
+    }
+
+    static boolean isLeaving(NodeStatus node) {
         return node.stats().database().equals(NodeStatus.Stats.LEAVING);
     }
 

@@ -127,7 +127,7 @@ final class EventLog {
         long since = snapshot.at() - Math.max(0, node.heartbeatAgeMillis());
         silentSince.put(name, since);
         awaitingLeadership.remove(name);
-        if (node.role() == Role.WORKER && node.node().number().isPresent()) {
+        if (node.role() == Role.WORKER && node.node().number().isPresent() && !EventDetector.isLeaving(node)) {
             failovers.put(
                     name,
                     new FailoverProgress(

@@ -78,6 +78,8 @@ final class ControllerServer implements NodeServer, LineageSource {
     private Future<Void> leave() {
         controller.withdraw();
         left = true;
+        // The node may exit before its next heartbeat, and would then seem to have failed.
+        membership.publishHeartbeat();
         return Future.succeededFuture();
     }
 

@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** Uses a cluster of two workers. Each is the preferred leader of two partitions. */
@@ -282,6 +284,19 @@ final class EventLogTest {
         worker("w2", OptionalInt.empty(), NodeHealth.UP, 0, "waiting for the lineage check");
         observe(1, 1, 2, 2);
         assertEquals(List.of("w1 is shutting down."), texts().subList(1, texts().size()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Role.class)
+    void aCleanStopIsNotAFailure(Role role) {
+        observe(1, 1, 2, 2);
+        Stats leaving = new Stats(Stats.LEAVING, 0, 0, 0, 1, 0, 0, 0);
+        for (NodeHealth health : List.of(NodeHealth.UP, NodeHealth.SUSPECT, NodeHealth.DOWN)) {
+            nodes.put("w2", new NodeStatus(nodes.get("w2").node(), role, health, 300, leaving));
+            observe(1, 1, 1, 1);
+        }
+        assertEquals(
+                List.of("INFO w2 is shutting down.", "INFO w2 has shut down."), logged().subList(1, logged().size()));
     }
 
     @Test

@@ -75,6 +75,11 @@ final class LaneEvents implements ConsensusListener {
         fatalErrorHandler.accept(failure);
     }
 
+    /** The previous leader has stepped down for this worker, so the coming election is not a failover. */
+    void onHandover(int partition) {
+        led.add(partition);
+    }
+
     @Override
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         // A leader is elected again whenever it renews its ballot, as it does before a purge.

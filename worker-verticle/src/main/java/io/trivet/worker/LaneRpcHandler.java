@@ -136,7 +136,7 @@ final class LaneRpcHandler implements RpcHandler {
     }
 
     private Future<RpcResponse> lead(int partition) {
-        lane.replicas().ifPresent(replicas -> replicas.tryToLead(partition));
+        lane.acceptHandover(partition);
         return Future.succeededFuture(new RpcResponse.Ok());
     }
 

@@ -49,7 +49,7 @@ final class WorkerMetrics {
     private static void registerLeaders(Metrics metrics, LaneEvents.Counters counters, String[] label) {
         metrics.functionCounter(
                 "failovers",
-                "Times that this worker became the leader of a partition in place of its preferred leader",
+                "Times that this worker became leader in place of a preferred leader, without a handover",
                 counters.failovers()::sum,
                 label);
         metrics.functionCounter(

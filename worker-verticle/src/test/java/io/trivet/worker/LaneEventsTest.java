@@ -72,6 +72,20 @@ final class LaneEventsTest {
     }
 
     @Test
+    void aHandoverIsNotAFailover() {
+        ClusterMap map = MembershipSamples.map(4);
+        events.onNewMap(map);
+        int successor = map.assignment(3).preferredLeader() + 1;
+        events.onHandover(3);
+        events.onElected(3, Ballot.of(4, 1, successor), map.config(3));
+        assertEquals(0, counters.failovers().sum());
+
+        events.onLeadershipEnded(3, BALLOT, "over");
+        events.onElected(3, Ballot.of(4, 2, successor), map.config(3));
+        assertEquals(1, counters.failovers().sum());
+    }
+
+    @Test
     void countsFailoversButNotRenewalsOrPreferredLeaders() {
         ClusterMap map = MembershipSamples.map(4);
         events.onNewMap(map);
