@@ -73,8 +73,8 @@ final class ClusterAccess {
                 .getBytes());
     }
 
-    long wallClock() {
-        return keys.wallClock();
+    long leaderTime(Bytes key) {
+        return keys.leaderTime(key);
     }
 
     /** Throws after the deadline, which ends all retries. */

@@ -81,9 +81,9 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
         return stored.expiresAt() - KEPT_MILLIS;
     }
 
-    long lockDelayLeft(long wallClock) {
+    long lockDelayLeft(long leaderTime) {
         long delay = Math.min(MAX_LOCK_DELAY_MILLIS, fields.getLong("LockDelay") / 1_000_000);
-        return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - wallClock));
+        return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - leaderTime));
     }
 
     boolean deletesKeys() {

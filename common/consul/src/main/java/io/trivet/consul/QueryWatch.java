@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * to wait. But each answer comes from a read that has started after its request arrived.
  */
 final class QueryWatch {
-    /** Keeps busy keys, an overload and a clock that is ahead from causing a busy loop. */
+    /** Keeps busy keys and an overload from causing a busy loop. */
     private static final long PAUSE_MILLIS = 50;
 
     /** A client that asks again within this time needs no read. A young watch stays only as long as its age. */
@@ -164,7 +164,7 @@ final class QueryWatch {
         long millis = services.keys().settings().timeouts().requestMillis();
         services.keys()
                 .calls()
-                .readForLongPoll(caller, millis, () -> query.run(services, caller, millis))
+                .readForLongPoll(caller, millis, () -> new QueryReader(services, query, caller, millis).read())
                 .map(this::onResult)
                 .onFailure(this::onFailure)
                 .eventually(() -> scheduler.delay(PAUSE_MILLIS))
@@ -190,7 +190,7 @@ final class QueryWatch {
             dropResult();
         }
         due.cancel();
-        long millis = Math.min(result.changesAt() - services.keys().wallClock(), Integer.MAX_VALUE);
+        long millis = result.changesAt() - scheduler.nowMillis();
         due = scheduler.schedule(Math.max(PAUSE_MILLIS, millis), this::requestRead);
         return null;
     }

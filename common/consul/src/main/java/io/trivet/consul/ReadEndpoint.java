@@ -32,7 +32,7 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
         long index = ConsulFields.unsigned("index", orZero(request, "index"));
         Duration wait = ConsulFields.duration("wait", orZero(request, "wait"));
         if (index <= 1 || index > MAX_INDEX) {
-            return query.run(services, request.caller(), services.keys().timeoutMillis(request))
+            return new QueryReader(services, query, request.caller(), services.keys().timeoutMillis(request)).read()
                     .map(result -> query.toResponse(result, 0));
         }
         request.caller().turn().leave();

@@ -93,7 +93,7 @@ final class SessionLookup {
         }
         ListedKey stored = found.get();
         ConsulSession session = ConsulSession.of(stored);
-        if (!session.isLive() || cluster.wallClock() < session.endsAt()) {
+        if (!session.isLive() || cluster.leaderTime(stored.key()) < session.endsAt()) {
             sessions.put(stored.key(), session);
             return Future.succeededFuture();
         }
@@ -127,6 +127,6 @@ final class SessionLookup {
     long lockDelayLeft(ListedKey stored) {
         ConsulSession holder =
                 sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
-        return holder == null ? 0 : holder.lockDelayLeft(cluster.wallClock());
+        return holder == null ? 0 : holder.lockDelayLeft(cluster.leaderTime(holder.stored().key()));
     }
 }

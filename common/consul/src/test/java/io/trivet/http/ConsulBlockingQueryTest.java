@@ -62,7 +62,8 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
     }
 
     @Test
-    void aDueHolderAndAnExpiryWakeAQuery() {
+    void aDueHolderAndAnExpiryWakeAQueryAtASlowGateway() {
+        server.gatewayAheadMillis = -3_600_000;
         hold("held", "delete", 0);
         server.put("/v1/kv/expiring?ttl=200s", "v", OPERATOR);
         List<String> targets = Stream.of("kv/held", "kv/expiring")
@@ -73,6 +74,14 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
                 .map(target -> send("GET", target, ""))
                 .toList()
                 .forEach(waiting -> answer(waiting).is(404));
+    }
+
+    @Test
+    void aFastGatewayDoesNotRepeatItsReads() {
+        server.put("/v1/kv/k?ttl=200s", "v", OPERATOR);
+        server.gatewayAheadMillis = 3_600_000;
+        get("kv/?recurse&wait=1s&index=" + index(get("kv/?recurse"))).is(200);
+        assertTrue(server.backend.pages.get() < 8, server.backend.pages::toString);
     }
 
     @Test

@@ -31,6 +31,23 @@ final class ConsulSessionTest extends ConsulFixture {
         assertEquals(2, entry("k").getInteger("LockIndex"));
     }
 
+    /** S8 */
+    @Test
+    void aFastGatewayEndsNoSession() {
+        String id = hold("k", "release", 0);
+        server.gatewayAheadMillis = 250_000;
+        assertEquals(id, entry("k").getString("Session"));
+        put("session/renew/" + id, "").is(200);
+    }
+
+    /** S8 */
+    @Test
+    void aFastGatewaySkipsNoLockDelay() {
+        destroy(hold("k", "delete", 50));
+        server.gatewayAheadMillis = 60_000;
+        put("kv/k?acquire=" + session("release", 0), "").hasBody("false");
+    }
+
     /** S2 */
     @Test
     void aLateRenewalCannotBringBackASession() {

@@ -18,6 +18,7 @@ import io.trivet.core.sharing.TestVersions;
 import io.trivet.core.sharing.Version;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -160,6 +162,21 @@ final class BackupEndpointsTest {
         assertEquals(0, SERVER.metric("backup.last.success.timestamp.seconds"));
         SERVER.post("/v1/backup/done").is(204);
         assertEquals(SERVER.workers.wallClock() / 1e3, SERVER.metric("backup.last.success.timestamp.seconds"), 60);
+    }
+
+    @Test
+    void aFastGatewayReportsNoTimeAtWhichLiveKeysLookExpired() throws IOException, InterruptedException {
+        SERVER.backups = (request, timeout) -> respond(Status.DONE);
+        // The backup reads the real clock.
+        SERVER.workers.clockAhead.set(-3_600_000);
+        SERVER.gatewayAheadMillis = 3_600_000;
+        List<String> frames = frames("/v1/backup");
+        String moment = new JsonObject(frames.get(frames.size() - 1).substring(1)).getString("moment");
+        String time = SERVER.post("/v1/restore").json().getString("time");
+        double expected = SERVER.workers.wallClock();
+        SERVER.reset();
+        assertEquals(expected, Instant.parse(moment).toEpochMilli(), 600_000);
+        assertEquals(expected, Instant.parse(time).toEpochMilli(), 600_000);
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Random;
 
 /** Runs a real HTTP server and a real gateway against in-memory workers. */
@@ -41,6 +42,9 @@ final class HttpTestServer implements AutoCloseable {
     final Vertx vertx = Vertx.vertx();
     final MemoryBudget memory = new MemoryBudget(48 << 20);
     final HttpServer http;
+
+    /** The gateway's wall clock is this far ahead of the workers' clock. */
+    volatile long gatewayAheadMillis;
 
     /** The size of the kernel's buffer for each new connection. */
     volatile OptionalInt sendBufferBytes = OptionalInt.empty();
@@ -115,9 +119,9 @@ final class HttpTestServer implements AutoCloseable {
                 cluster,
                 new Backend.LeaderCalls(
                         (request, timeout) -> backups.send(request, timeout),
-                        request -> Future.failedFuture("no leader")),
+                        request -> Future.failedFuture("no leader"), key -> OptionalLong.of(workers.wallClock())),
                 backend,
-                workers::wallClock);
+                () -> workers.wallClock() + gatewayAheadMillis);
         hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),
@@ -184,6 +188,7 @@ final class HttpTestServer implements AutoCloseable {
         workers.behavior = InMemoryWorkers.Behavior.HEALTHY;
         workers.silentAbout = Optional.empty();
         workers.clockAhead.set(0);
+        gatewayAheadMillis = 0;
         backend.answered.clear();
         client.close();
         client = connect();

@@ -4,6 +4,7 @@ import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
@@ -53,6 +54,33 @@ class LockEndpointsTest {
         SERVER.get("/v1/kv/locks/a/b").is(404);
         assertTrue(fencingNumber(SERVER.post(LOCK).is(200).json()) > fencingNumber(lease));
         SERVER.delete(of(lease)).problem(404, "no-such-lease");
+    }
+
+    @Test
+    void aFastGatewayHidesNoHolder() {
+        SERVER.post(LONG).is(200);
+        JsonObject held = SERVER.get(LOCK).json();
+        SERVER.gatewayAheadMillis = 7_200_000;
+        assertEquals(held, SERVER.get(LOCK).json());
+        assertEquals(JsonArray.of(held), SERVER.get("/v1/locks").json().getJsonArray("locks"));
+        SERVER.get("/v1/kv/locks/a/b?consistency=local").is(200);
+    }
+
+    @Test
+    void aWaiterAtAFastGatewayAsksOnlyAtItsStartAndEnd() {
+        SERVER.post(LONG).is(200);
+        SERVER.gatewayAheadMillis = 7_200_000;
+        SERVER.post(LONG + "&wait=1s").problem(409, "lock-timeout");
+        long writes = SERVER.workers.states.get(Bytes.utf8("locks/a/b")).version();
+        assertTrue(writes <= 5, writes + " writes");
+    }
+
+    @Test
+    void aLongPollSeesAnExpiryByTheLeadersClock() {
+        SERVER.workers.clockAhead.set(3_600_000);
+        SERVER.gatewayAheadMillis = -3_600_000;
+        long number = fencingNumber(SERVER.post(LOCK + "?lease=1s").is(200).json());
+        SERVER.get(LOCK + "?wait=15s", "If-None-Match: \"1-" + number + "\"").is(200);
     }
 
     @Test

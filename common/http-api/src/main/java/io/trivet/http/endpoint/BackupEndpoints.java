@@ -31,6 +31,7 @@ public final class BackupEndpoints {
     private static final String STREAM_TYPE = "application/vnd.trivet.backup-stream";
     private static final String PLAN_VERSION = "plan_version";
     private static final int MAX_RUNNING = 2;
+    private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
     private static final long RESTORE_TIMEOUT_MILLIS = 20_000;
 
     private final Backend backend;
@@ -78,7 +79,14 @@ public final class BackupEndpoints {
         }
         Supplier<Future<JsonObject>> sites = () -> SiteAccess.describeBackup(backend, prefix);
         return Future.succeededFuture(ApiResponse.stream(
-                STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, state.free::release)));
+                STREAM_TYPE, new BackupStream(header, driver, sites, this::corrected, scheduler, state.free::release)));
+    }
+
+    /** Clients leave out the keys that have expired at this time, so it must not come from a clock that is ahead. */
+    private Instant corrected(long ownMillis) {
+        long now = backend.wallClock().getAsLong();
+        long aheadMillis = now - backend.leaders().clock().apply(Bytes.EMPTY).orElse(now);
+        return Instant.ofEpochMilli(aheadMillis > CLOCK_TOLERANCE_MILLIS ? ownMillis - aheadMillis : ownMillis);
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */
@@ -100,7 +108,7 @@ public final class BackupEndpoints {
                         ProblemType.COMMAND_REFUSED,
                         "This node's clock shows " + now + ", so it cannot choose safe fencing numbers."
                                 + " Nothing was changed. Set the clock."));
-        JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", now.toString());
+        JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", corrected(now.toEpochMilli()).toString());
         return new FencingFloor(backend.backups(), scheduler, BackupSettings.DEFAULTS)
                 .raise(floor, partitions, timeoutMillis)
                 .compose(raised -> SiteAccess.records(backend)

@@ -25,6 +25,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -79,6 +80,7 @@ public final class LongPollEndpoint implements Endpoint {
                 vertx,
                 () -> service.calls().readForLongPoll(caller, queueMillis, () -> read.serve(request.afterQueue(0))),
                 key,
+                () -> service.leaderTime(key),
                 absenceIsChange);
         WatchHub.Subscription subscription = watchService
                 .watchers()
@@ -98,7 +100,7 @@ public final class LongPollEndpoint implements Endpoint {
      */
     static final class LongPoll {
         private static final int NOT_MODIFIED = 304;
-        /** Avoids a busy loop if the leader's clock, which decides the expiry, is behind. */
+        /** Avoids a busy loop if the leader has not deleted the key yet. */
         private static final long MIN_EXPIRY_DELAY_MILLIS = 200;
         /** Vert.x timer ids start at 0. */
         private static final long NO_TIMER = -1;
@@ -106,6 +108,7 @@ public final class LongPollEndpoint implements Endpoint {
         private final Vertx vertx;
         private final Supplier<Future<ApiResponse>> read;
         private final Bytes key;
+        private final LongSupplier leaderTime;
         private final boolean absenceIsChange;
         private final Promise<ApiResponse> response = Promise.promise();
         private Optional<AsyncResult<ApiResponse>> last = Optional.empty();
@@ -117,10 +120,11 @@ public final class LongPollEndpoint implements Endpoint {
         /**
          * @param absenceIsChange true if the client has seen a value, false if it waits for the key to be created
          */
-        LongPoll(Vertx vertx, Supplier<Future<ApiResponse>> read, Bytes key, boolean absenceIsChange) {
+        LongPoll(Vertx vertx, Supplier<Future<ApiResponse>> read, Bytes key, LongSupplier leaderTime, boolean absenceIsChange) {
             this.vertx = vertx;
             this.read = read;
             this.key = key;
+            this.leaderTime = leaderTime;
             this.absenceIsChange = absenceIsChange;
         }
 
@@ -169,7 +173,7 @@ public final class LongPollEndpoint implements Endpoint {
         private void rereadAtExpiry(ApiResponse found) {
             vertx.cancelTimer(expiryTimer);
             found.header(ApiHeaders.EXPIRES_AT)
-                    .map(instant -> Instant.parse(instant).toEpochMilli() - System.currentTimeMillis())
+                    .map(instant -> Instant.parse(instant).toEpochMilli() - leaderTime.getAsLong())
                     .ifPresent(millis -> expiryTimer =
                             vertx.setTimer(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis), fired -> readKey()));
         }

@@ -81,7 +81,8 @@ public final class LockEndpoints {
     /** The ETag and the expiry are those of the holders, so that a long poll waits until the holders change. */
     public Future<ApiResponse> show(ApiRequest request) {
         return waiters.read(request.caller(), LockParameters.key(request), service.timeoutMillis(request))
-                .map(lock -> {
+                .map(current -> {
+                    LockState lock = current.lock();
                     // Fencing numbers grow, so other holders cannot have the same count and the same highest number.
                     long highest = lock.holders().stream()
                             .mapToLong(Holder::fencingNumber)
@@ -94,7 +95,7 @@ public final class LockEndpoints {
                                     .isPresent();
                     ApiResponse response = known
                             ? ApiResponse.of(304)
-                            : ApiResponse.json(200, toJson(LockParameters.name(request), lock));
+                            : ApiResponse.json(200, toJson(LockParameters.name(request), current));
                     lock.holders().stream()
                             .mapToLong(Holder::expiresAt)
                             .min()
@@ -116,16 +117,15 @@ public final class LockEndpoints {
         return service.list(request.caller(), span, withValues, pageBytes, service.timeoutMillis(request))
                 .map(found -> {
                     JsonArray locks = new JsonArray();
-                    long now = service.wallClock();
                     for (ListedKey item : found.items()) {
                         item.value()
                                 .flatMap(bytes ->
                                         LockCodec.decode(new KeyState.Content.Value(bytes, item.contentType())))
-                                .map(lock -> lock.at(now))
-                                .filter(lock -> !lock.holders().isEmpty()
-                                        || !lock.queue(now).isEmpty())
-                                .ifPresent(lock ->
-                                        locks.add(toJson(item.key().text().substring(prefix.length()), lock)));
+                                .map(lock -> waiters.current(item.key(), lock, item.writtenAt()))
+                                .filter(current -> !current.lock().holders().isEmpty()
+                                        || !current.lock().queue(current.now()).isEmpty())
+                                .ifPresent(current ->
+                                        locks.add(toJson(item.key().text().substring(prefix.length()), current)));
                     }
                     JsonObject json = JsonObject.of("locks", locks);
                     found.next().ifPresent(token -> json.put("next", token));
@@ -133,7 +133,8 @@ public final class LockEndpoints {
                 });
     }
 
-    private JsonObject toJson(String name, LockState lock) {
+    private static JsonObject toJson(String name, LockWaiters.Current current) {
+        LockState lock = current.lock();
         JsonArray holders = new JsonArray();
         lock.holders()
                 .forEach(holder -> holders.add(JsonObject.of(
@@ -148,7 +149,7 @@ public final class LockEndpoints {
                         "expires_at",
                         Instant.ofEpochMilli(holder.expiresAt()).toString())));
         JsonArray queue = new JsonArray();
-        lock.queue(service.wallClock())
+        lock.queue(current.now())
                 .forEach(waiter -> queue.add(
                         JsonObject.of(LockParameters.LEASE_ID, waiter.leaseId().toString(), "owner", waiter.owner())));
         return JsonObject.of("name", name, "holders", holders, "waiters", queue);

@@ -99,6 +99,10 @@ public final class KeyValueService {
         return backend.wallClock().getAsLong();
     }
 
+    public long leaderTime(Bytes key) {
+        return backend.leaderTime(key);
+    }
+
     public WriteOptions writeOptions(ApiRequest request) {
         return new WriteOptions(
                 request.caller(),

@@ -28,7 +28,7 @@ class LongPollTest {
     }
 
     private LongPoll newLongPoll() {
-        return new LongPoll(vertx, () -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), false);
+        return new LongPoll(vertx, () -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), () -> 0, false);
     }
 
     private void onLoop(VertxTestContext test, VertxTestContext.ExecutionBlock steps) {
@@ -53,7 +53,7 @@ class LongPollTest {
     @Test
     void aLongPollThatTimesOutWaitsForItsFirstRead() {
         Promise<ApiResponse> read = Promise.promise();
-        LongPoll wait = new LongPoll(vertx, read::future, Bytes.utf8("k"), false);
+        LongPoll wait = new LongPoll(vertx, read::future, Bytes.utf8("k"), () -> 0, false);
         Future<ApiResponse> response = wait.respondWithin(60_000);
         wait.readKey();
         wait.timeOut();

@@ -1,0 +1,104 @@
+package io.trivet.consul;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
+import io.trivet.http.HttpApi;
+import io.trivet.http.server.Caller;
+import io.trivet.http.server.RequestMemory;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the keys of a query and their holders, once. */
+final class QueryReader {
+    private static final int MAX_REMOVED_KEYS = 64;
+
+    private final HttpApi.Services services;
+    private final ConsulQuery query;
+    private final Caller caller;
+    private final long timeoutMillis;
+    private final RequestMemory.Ticket ticket;
+    private final List<ConsulEntry> entries = new ArrayList<>();
+    private final Set<Bytes> holders = new HashSet<>();
+    private long writtenAt;
+    private long changesAt;
+
+    QueryReader(HttpApi.Services services, ConsulQuery query, Caller caller, long timeoutMillis) {
+        this.services = services;
+        this.query = query;
+        this.caller = caller;
+        this.timeoutMillis = timeoutMillis;
+        this.ticket = services.memory().newTicket();
+        this.changesAt = services.scheduler().nowMillis() + Integer.MAX_VALUE;
+    }
+
+    Future<ConsulQuery.Result> read() {
+        ClusterAccess cluster = new ClusterAccess(services, caller, ticket, timeoutMillis);
+        SessionLookup sessions = new SessionLookup(cluster);
+        return sessions.readWithHolders(() -> fetch(cluster), List.of()).compose(items -> {
+            add(items, sessions);
+            return removeDeleted(items, sessions, cluster);
+        }).map(removed -> toResult()).andThen(done -> ticket.release());
+    }
+
+    private Future<List<ListedKey>> fetch(ClusterAccess cluster) {
+        KeySpan span = new KeySpan(query.key(), Bytes.EMPTY, Bytes.EMPTY, false, query.separator(), Bytes.EMPTY);
+        return switch (query.form()) {
+            case ENTRY, RAW -> cluster.readAll(Set.of(query.key()));
+            case RECURSE -> cluster.snapshot(span);
+            case KEYS -> cluster.list(span, false, any -> true);
+        };
+    }
+
+    private void add(List<ListedKey> items, SessionLookup sessions) {
+        for (ListedKey item : items) {
+            sessions.visible(item).ifPresent(entry -> {
+                entries.add(entry);
+                writtenAt = Math.max(writtenAt, item.writtenAt());
+                expectChange(item.key(), item.expiresAt());
+            });
+        }
+        for (ConsulSession holder : sessions.allLive()) {
+            holders.add(holder.stored().key());
+            expectChange(holder.stored().key(), holder.endsAt());
+        }
+    }
+
+    private void expectChange(Bytes key, long leaderTime) {
+        if (leaderTime != KeyState.NEVER) {
+            long millisLeft = Math.min(leaderTime - services.keys().leaderTime(key), Integer.MAX_VALUE);
+            changesAt = Math.min(changesAt, services.scheduler().nowMillis() + millisLeft);
+        }
+    }
+
+    /** Removes some rows that already appear deleted. After a failure, a later read does it (S7). */
+    private static Future<?> removeDeleted(List<ListedKey> items, SessionLookup sessions, ClusterAccess cluster) {
+        List<ListedKey> deleted = items.stream()
+                .filter(item -> sessions.visible(item).isEmpty() && sessions.lockDelayLeft(item) == 0)
+                .limit(MAX_REMOVED_KEYS)
+                .toList();
+        if (deleted.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        // The holder of a shared key may be live at another site.
+        return cluster.sharedKeys()
+                .compose(shared -> Future.join(deleted.stream()
+                        .filter(item -> !shared.test(item.key()))
+                        .map(item -> cluster.write(item.key(), new Action.Delete(), Precondition.ifMatch(item.etag())))
+                        .toList()))
+                .otherwiseEmpty();
+    }
+
+    private ConsulQuery.Result toResult() {
+        boolean isFound = !entries.isEmpty() || query.form() == ConsulQuery.Form.KEYS && query.key().isEmpty();
+        Optional<byte[]> body = isFound ? Optional.of(query.encode(entries)) : Optional.empty();
+        return new ConsulQuery.Result(body, query.indexOf(entries, writtenAt), holders, changesAt);
+    }
+}
