@@ -3,6 +3,8 @@ package io.trivet.consul;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -28,6 +30,12 @@ record ConsulEntry(
     /** The index of a write that is not committed yet. */
     static final long PENDING = 0;
 
+    /** The indexes of prefixes stay below this number, and raised indexes of keys do not (K7). */
+    static final long FIRST_RAISED = 1L << 52;
+
+    /** The second term leads into the half of a plan's fencing numbers in which no home of linked sites starts. */
+    private static final long RAISE = FIRST_RAISED + (1L << 41);
+
     private static final long MAX_18_DIGITS = 999_999_999_999_999_999L;
 
     /** Users can write any media type through the other APIs. Only this exact form has a meaning. */
@@ -40,6 +48,11 @@ record ConsulEntry(
     /** Leaves room for a release, and for the odd indexes of an absent key (K1). */
     static long indexOf(long fencingNumber) {
         return 4 * fencingNumber;
+    }
+
+    /** Returns a key's index as cluster version 3 shows it. Raising it again changes nothing. */
+    static long raise(long index) {
+        return index > PENDING && index < FIRST_RAISED ? index + RAISE : index;
     }
 
     static ConsulEntry empty(Bytes key) {
@@ -96,6 +109,19 @@ record ConsulEntry(
 
     ConsulEntry withIndex(long index) {
         return new ConsulEntry(key, value, flags, session, ephemeral, lockIndex, createIndex, index);
+    }
+
+    /** Accepts the index from before and after the finalization, because gateways learn of it at different times. */
+    boolean hasIndex(long index) {
+        return index != PENDING && raise(index) == raise(modifyIndex);
+    }
+
+    /** Only responses have raised indexes. Rows and the hashes of prefixes stay the same. */
+    ConsulEntry shownIn(ClusterMap map) {
+        if (map.clusterVersion() < Release.THIRD_CLUSTER_VERSION) {
+            return this;
+        }
+        return new ConsulEntry(key, value, flags, session, ephemeral, lockIndex, raise(createIndex), raise(modifyIndex));
     }
 
     JsonObject toJson() {

@@ -2,6 +2,7 @@ package io.trivet.consul;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.QueryParameters;
@@ -49,9 +50,9 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
     }
 
     /** A prefix's index is the time of its newest write, followed by a hash (I3). */
-    long indexOf(List<ConsulEntry> entries, long writtenAt) {
+    long indexOf(List<ConsulEntry> entries, long writtenAt, ClusterMap map) {
         if (!isPrefix()) {
-            return entries.isEmpty() ? ABSENT : entries.get(0).modifyIndex();
+            return entries.isEmpty() ? ABSENT : entries.get(0).shownIn(map).modifyIndex();
         }
         long hash = KeyHash.hash(key.array());
         for (ConsulEntry entry : entries) {
@@ -62,18 +63,21 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
 
     /** Returns the client's own index if nothing has changed. Otherwise it rises, even after a delete (I2, I4). */
     long indexFor(long clientIndex, long index) {
-        if (!isPrefix()) {
-            return index == ABSENT ? Math.max(ABSENT, clientIndex | 1) : index;
+        if (isPrefix()) {
+            return Math.max(index, clientIndex + Math.floorMod(index - clientIndex, HASHES));
+        } else if (index == ABSENT) {
+            return Math.max(ABSENT, clientIndex | 1);
         }
-        return Math.max(index, clientIndex + Math.floorMod(index - clientIndex, HASHES));
+        // The client may come from a gateway that has learned of the finalization earlier (K8).
+        return clientIndex >= ConsulEntry.FIRST_RAISED ? ConsulEntry.raise(index) : index;
     }
 
-    byte[] encode(List<ConsulEntry> entries) {
+    byte[] encode(List<ConsulEntry> entries, ClusterMap map) {
         if (form == Form.RAW) {
             return entries.get(0).value().array();
         }
         JsonArray json = new JsonArray();
-        entries.forEach(entry -> json.add(form == Form.KEYS ? entry.key().text() : entry.toJson()));
+        entries.forEach(entry -> json.add(form == Form.KEYS ? entry.key().text() : entry.shownIn(map).toJson()));
         return json.toBuffer().getBytes();
     }
 

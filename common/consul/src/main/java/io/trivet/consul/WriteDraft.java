@@ -118,7 +118,7 @@ final class WriteDraft {
         sessions.live(operation.session()).ifPresent(session -> session.requireUsableBy(user));
         boolean exists = entries.containsKey(operation.key());
         ConsulEntry entry = entries.getOrDefault(operation.key(), ConsulEntry.empty(operation.key()));
-        boolean hasIndex = operation.index() != ConsulEntry.PENDING && operation.index() == entry.modifyIndex();
+        boolean hasIndex = entry.hasIndex(operation.index());
         boolean hasSession = exists && entry.session().equals(operation.session());
         ConsulEntry next = entry.withValue(operation.value(), operation.flags());
         return switch (operation.verb()) {
