@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Reads and writes keys within the deadline, queues and memory of one request. It checks no permissions. */
@@ -117,18 +116,20 @@ final class ClusterAccess {
         return keys.list(caller.detached(), span, new ListParameters(after, PAGE_KEYS, values), millisLeft());
     }
 
-    /** Joins all pages. They do not show one moment. */
-    Future<List<ListedKey>> list(KeySpan span, boolean values, Predicate<ListedKey> wanted) {
+    /** Returns the key after which the next page starts. */
+    static Optional<Bytes> nextOf(ListParameters.ResultPage page) {
+        return page.next().map(more -> page.items().get(page.items().size() - 1).key());
+    }
+
+    /** Fails if the keys exceed one transaction. They do not show one moment. */
+    Future<List<ListedKey>> listForTransaction(KeySpan span) {
         List<ListedKey> all = new ArrayList<>();
-        AtomicLong bytes = new AtomicLong();
         Future<Void> listed = FutureSequence.repeat(
                 Bytes.EMPTY,
-                after -> page(span, after, values).map(page -> {
-                    List<ListedKey> items = page.items();
-                    List<ListedKey> kept = items.stream().filter(wanted).toList();
-                    reserve(bytes.addAndGet(bytesOf(kept)));
-                    all.addAll(kept);
-                    return page.next().map(more -> items.get(items.size() - 1).key());
+                after -> page(span, after, false).map(page -> {
+                    all.addAll(page.items());
+                    requireOneTransaction(all.size());
+                    return nextOf(page);
                 }));
         return listed.map(all);
     }
@@ -138,15 +139,21 @@ final class ClusterAccess {
         return items;
     }
 
-    private static long bytesOf(List<ListedKey> items) {
+    static long bytesOf(List<ListedKey> items) {
         return items.stream().mapToLong(item -> BYTES_PER_KEY + item.bytes()).sum();
     }
 
-    /** Reserves the memory of a result. A repeated read reuses the memory of the earlier result. */
+    /** Reserves the memory of a whole result. */
     void reserve(long bytes) {
         if (bytes > keys.settings().sizes().batch()) {
             throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.", "Read fewer keys.");
-        } else if (bytes > reservedBytes) {
+        }
+        reserveMemory(bytes);
+    }
+
+    /** A repeated read reuses the memory of the earlier result. */
+    void reserveMemory(long bytes) {
+        if (bytes > reservedBytes) {
             ticket.reserveResponse(bytes - reservedBytes);
             reservedBytes = bytes;
         }

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonArray;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** A read of one key or of a prefix. Blocking queries that are equal share their reads. */
 record ConsulQuery(Form form, Bytes key, Bytes separator) {
@@ -29,8 +30,18 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
      * @param body empty for the status 404
      * @param holders the records of the sessions that hold the keys
      * @param changesAt the monotonic time at which the first key expires or the first holder is due
+     * @param next present if the result has only the names up to this key
      */
-    record Result(Optional<byte[]> body, long index, Set<Bytes> holders, long changesAt) {}
+    record Result(Optional<byte[]> body, long index, Set<Bytes> holders, long changesAt, Optional<Bytes> next) {
+        JsonArrayStream.Part toPart() {
+            return new JsonArrayStream.Part(body.orElseGet(() -> new byte[] {'[', ']'}), next);
+        }
+
+        /** The index of a stream cannot cover the keys that are still unread, so it claims a change each time (I8). */
+        long indexOfStream() {
+            return index + ThreadLocalRandom.current().nextLong(HASHES);
+        }
+    }
 
     static ConsulQuery of(ApiRequest request) {
         QueryParameters query = request.query();

@@ -107,6 +107,12 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
         }
     }
 
+    /** An operator needs the owner to find the sessions that a removed user has left. */
+    JsonObject toListedJson(User reader) {
+        String owner = fields.getString(OWNER);
+        return owner.equals(reader.name()) ? toJson() : toJson().put(OWNER, owner);
+    }
+
     JsonObject toJson() {
         JsonObject json = fields.copy().put("NodeChecks", List.of()).putNull("ServiceChecks");
         json.remove(OWNER);

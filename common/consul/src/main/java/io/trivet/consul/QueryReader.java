@@ -1,5 +1,6 @@
 package io.trivet.consul;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the keys of a query and their holders, once. */
+/** Reads the keys of a query and their holders, once. Each page of names has its own timeout. */
 final class QueryReader {
     private static final int MAX_REMOVED_KEYS = 64;
 
@@ -29,6 +30,8 @@ final class QueryReader {
     private final RequestMemory.Ticket ticket;
     private final List<ConsulEntry> entries = new ArrayList<>();
     private final Set<Bytes> holders = new HashSet<>();
+    private Optional<Bytes> next = Optional.empty();
+    private long listedBytes;
     private long writtenAt;
     private long changesAt;
 
@@ -42,24 +45,40 @@ final class QueryReader {
     }
 
     Future<ConsulQuery.Result> read() {
-        ClusterAccess cluster = new ClusterAccess(services, caller, ticket, timeoutMillis);
-        SessionLookup sessions = new SessionLookup(cluster);
-        return sessions.readWithHolders(() -> fetch(cluster), List.of()).compose(items -> {
-            add(items, sessions);
-            return removeDeleted(items, sessions, cluster);
-        }).map(removed -> toResult()).andThen(done -> ticket.release());
+        return read(Bytes.EMPTY, services.keys().settings().sizes().batch());
     }
 
-    private Future<List<ListedKey>> fetch(ClusterAccess cluster) {
+    /** A list of names stops after the page that exceeds {@code maxBytes}. */
+    Future<ConsulQuery.Result> read(Bytes start, long maxBytes) {
+        return FutureSequence.repeat(start, after -> readPage(after).map(read -> next.filter(more -> listedBytes <= maxBytes)))
+                .map(read -> toResult())
+                .andThen(done -> ticket.release());
+    }
+
+    private Future<?> readPage(Bytes after) {
+        ClusterAccess cluster = new ClusterAccess(services, caller, ticket, timeoutMillis);
+        SessionLookup sessions = new SessionLookup(cluster);
+        return sessions.readWithHolders(() -> fetch(cluster, after), List.of()).compose(items -> {
+            add(items, sessions);
+            return removeDeleted(items, sessions, cluster);
+        });
+    }
+
+    private Future<List<ListedKey>> fetch(ClusterAccess cluster, Bytes after) {
         KeySpan span = new KeySpan(query.key(), Bytes.EMPTY, Bytes.EMPTY, false, query.separator(), Bytes.EMPTY);
         return switch (query.form()) {
             case ENTRY, RAW -> cluster.readAll(Set.of(query.key()));
             case RECURSE -> cluster.snapshot(span);
-            case KEYS -> cluster.list(span, false, any -> true);
+            case KEYS -> cluster.page(span, after, false).map(page -> {
+                next = ClusterAccess.nextOf(page);
+                cluster.reserveMemory(ClusterAccess.bytesOf(page.items()));
+                return page.items();
+            });
         };
     }
 
     private void add(List<ListedKey> items, SessionLookup sessions) {
+        listedBytes += ClusterAccess.bytesOf(items);
         for (ListedKey item : items) {
             sessions.visible(item).ifPresent(entry -> {
                 entries.add(entry);
@@ -102,6 +121,6 @@ final class QueryReader {
         ClusterMap map = ClusterLookup.requireMap(services.backend().cluster());
         boolean isFound = !entries.isEmpty() || query.form() == ConsulQuery.Form.KEYS && query.key().isEmpty();
         Optional<byte[]> body = isFound ? Optional.of(query.encode(entries, map)) : Optional.empty();
-        return new ConsulQuery.Result(body, query.indexOf(entries, writtenAt, map), holders, changesAt);
+        return new ConsulQuery.Result(body, query.indexOf(entries, writtenAt, map), holders, changesAt, next);
     }
 }

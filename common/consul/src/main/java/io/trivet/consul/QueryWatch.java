@@ -177,6 +177,8 @@ final class QueryWatch {
     private Void onResult(ConsulQuery.Result result) {
         if (isClosed) {
             return null;
+        } else if (result.next().isPresent()) {
+            throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.", "Read fewer keys, or leave out 'index'.");
         } else if (sessionEnds.isEmpty() && !result.holders().isEmpty()) {
             sessionEnds = Optional.of(watch(ConsulSession.PREFIX, this::mayEndHolder));
         }

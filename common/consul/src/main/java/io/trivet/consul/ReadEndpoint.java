@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
 record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watches) implements Route.Endpoint {
@@ -32,14 +33,24 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
         long index = ConsulFields.unsigned("index", orZero(request, "index"));
         Duration wait = ConsulFields.duration("wait", orZero(request, "wait"));
         if (index <= 1 || index > MAX_INDEX) {
-            return new QueryReader(services, query, request.caller(), services.keys().timeoutMillis(request)).read()
-                    .map(result -> query.toResponse(result, 0));
+            return readNow(query, request);
         }
         request.caller().turn().leave();
         long waitMillis = wait.isZero() ? maxWaitMillis() : Math.min(maxWaitMillis(), wait.toMillis());
         QueryWatch watch = watches.computeIfAbsent(
                 query, first -> new QueryWatch(services, query, request.caller(), () -> watches.remove(query)));
         return watch.await(request, index, waitMillis).map(result -> query.toResponse(result, index));
+    }
+
+    private Future<ApiResponse> readNow(ConsulQuery query, ApiRequest request) {
+        Supplier<QueryReader> reader = () -> new QueryReader(services, query, request.caller(), services.keys().timeoutMillis(request));
+        return reader.get().read().map(result -> {
+            if (result.next().isEmpty()) {
+                return query.toResponse(result, 0);
+            }
+            ApiResponse stream = JsonArrayStream.respond(result.toPart(), after -> reader.get().read(after, 0).map(ConsulQuery.Result::toPart));
+            return ConsulDialect.withIndex(stream, result.indexOfStream());
+        });
     }
 
     /** Each wait ends with a read (I7), so long waits are cheaper. The answer must come before {@code IDLE_TIMEOUT}. */

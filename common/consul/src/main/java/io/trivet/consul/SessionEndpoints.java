@@ -11,6 +11,7 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.Future;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -69,8 +70,19 @@ record SessionEndpoints(HttpApi.Services services) {
     }
 
     Future<ApiResponse> list(ApiRequest request) {
+        return listPage(request, Bytes.EMPTY)
+                .map(first -> JsonArrayStream.respond(first, after -> listPage(request, after)))
+                .map(response -> ConsulDialect.withIndex(response, 1));
+    }
+
+    private Future<JsonArrayStream.Part> listPage(ApiRequest request, Bytes after) {
         User user = request.caller().user();
-        return new SessionLookup(admit(request)).findAllLive(user).map(all -> show(all.stream()));
+        ClusterAccess cluster = admit(request);
+        return cluster.page(SessionLookup.RECORDS, after, true)
+                .compose(page -> new SessionLookup(cluster).findAllLive(page.items(), user).map(live -> {
+                    List<JsonObject> json = live.stream().map(session -> session.toListedJson(user)).toList();
+                    return new JsonArrayStream.Part(Json.encodeToBuffer(json).getBytes(), ClusterAccess.nextOf(page));
+                }));
     }
 
     /** Sessions are for users who may write at least one key. */

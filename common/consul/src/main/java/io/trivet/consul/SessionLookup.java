@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Finds out for one request which sessions are live, and how their keys therefore appear. */
 final class SessionLookup {
-    private static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
+    static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
     private static final int READS_AT_A_TIME = 64;
     private static final int ID_CHARS = 36;
 
@@ -76,10 +76,9 @@ final class SessionLookup {
         return load(ConsulSession.keyOf(id)).map(loaded -> live(id));
     }
 
-    Future<List<ConsulSession>> findAllLive(User user) {
-        return cluster.list(RECORDS, true, item -> ConsulSession.of(item).isUsableBy(user))
-                .compose(items -> FutureSequence.forEachInBatches(items, item -> add(Optional.of(item))))
-                .map(added -> allLive());
+    Future<List<ConsulSession>> findAllLive(List<ListedKey> records, User user) {
+        List<ListedKey> usable = records.stream().filter(item -> ConsulSession.of(item).isUsableBy(user)).toList();
+        return FutureSequence.forEachInBatches(usable, item -> add(Optional.of(item))).map(added -> allLive());
     }
 
     private Future<Void> load(Bytes key) {

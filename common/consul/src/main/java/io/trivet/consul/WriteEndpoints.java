@@ -75,8 +75,7 @@ final class WriteEndpoints {
         request.caller().require(prefix, new Action.Delete());
         request.caller().requireList(prefix);
         ClusterAccess cluster = new ClusterAccess(services, request);
-        return cluster.list(KeySpan.of(prefix, Bytes.EMPTY), false, any -> true).compose(items -> {
-            ClusterAccess.requireOneTransaction(items.size());
+        return cluster.listForTransaction(KeySpan.of(prefix, Bytes.EMPTY)).compose(items -> {
             List<ConsulOperation> deletes = items.stream()
                     .map(item -> new ConsulOperation(Verb.DELETE, item.key(), Bytes.EMPTY, 0, 0, ""))
                     .toList();

@@ -16,9 +16,14 @@ import io.trivet.http.server.HttpAuditor;
 import io.trivet.settings.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -107,6 +112,15 @@ abstract class ConsulFixture {
 
     RawHttpResponse delete(String target) {
         return answer(send("DELETE", target, ""));
+    }
+
+    /** Unlike {@link #get}, this reads chunks, and throws if the response is incomplete. */
+    JsonArray getStreamed(String target) throws IOException {
+        URLConnection connection = URI.create("http://127.0.0.1:" + port + "/v1/" + target).toURL().openConnection();
+        connection.setReadTimeout(20_000);
+        try (InputStream body = connection.getInputStream()) {
+            return new JsonArray(Buffer.buffer(body.readAllBytes()));
+        }
     }
 
     JsonObject entry(String key) {

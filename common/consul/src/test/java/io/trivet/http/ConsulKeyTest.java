@@ -1,13 +1,15 @@
 package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.fixture.FixedValues;
-import io.vertx.core.json.JsonArray;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -78,13 +80,32 @@ final class ConsulKeyTest extends ConsulFixture {
     }
 
     @Test
-    void allPagesOfAListShareOneLimit() {
+    void aLongListOfNamesIsStreamedButCannotBeWatched() throws IOException {
+        List<String> names = storeMoreNamesThanOneResultHolds();
+        destroy(hold("k9", "delete", 60));
+        assertEquals(names, getStreamed("kv/k?keys&token=operator").getList());
+        get("kv/k?keys&index=2").is(413);
+    }
+
+    @Test
+    void aStreamThatFailsDoesNotLookComplete() {
+        storeMoreNamesThanOneResultHolds();
+        hold("k13500", "release", 0);
+        server.workers.gate = readOfTheHolder -> {
+            server.backend.listable = false;
+            return Future.succeededFuture();
+        };
+        assertThrows(IOException.class, () -> getStreamed("kv/k?keys&token=operator"));
+        assertEquals(5, server.backend.pages.get());
+    }
+
+    private List<String> storeMoreNamesThanOneResultHolds() {
         restartWithBatchSize(500_000);
-        put("kv/k", "");
-        KeyState state = server.workers.states.get(Bytes.utf8("k"));
-        IntStream.range(0, 3_000).forEach(i -> server.workers.states.put(Bytes.utf8("k" + i), state));
-        assertEquals(1_111, new JsonArray(get("kv/k1?keys").is(200).text()).size());
-        get("kv/k?keys").is(413);
+        put("kv/a", "");
+        KeyState state = server.workers.states.get(Bytes.utf8("a"));
+        List<String> names = IntStream.range(10_000, 15_000).mapToObj(i -> "k" + i).toList();
+        names.forEach(name -> server.workers.states.put(Bytes.utf8(name), state));
+        return names;
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.trivet.settings.HttpsSettings;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,12 +72,18 @@ final class ConsulSecurityTest extends ConsulFixture {
     }
 
     @Test
-    void theSessionsOfOthersDoNotMakeAListTooLarge() {
+    void anOperatorFindsAllSessionsOfARemovedUser() throws IOException {
         restartWithBatchSize(2_000);
-        IntStream.range(0, 10).forEach(i -> session("release", 0, WRITER));
+        IntStream.range(0, 1_001).forEach(i -> put("session/create", "{\"Checks\": []}", WRITER));
         String own = session("release", 0, CLIENT);
-        get("session/list", WRITER).is(413);
-        assertTrue(get("session/list", CLIENT).is(200).text().contains(own));
+        assertEquals(new JsonArray(get("session/info/" + own).text()), getStreamed("session/list?token=client"));
+        destroy(own);
+
+        users = SampleUsers.directory(List.of(SampleUsers.OPERATOR));
+        JsonArray left = getStreamed("session/list?token=operator");
+        assertEquals(1_001, left.size());
+        assertEquals("writer", left.getJsonObject(1_000).getString("Owner"));
+        destroy(left.getJsonObject(1_000).getString("ID"));
     }
 
     @Test
