@@ -53,6 +53,13 @@ final class ConsulFields {
         return unsigned(name, json(name).map(Bytes::text).orElse("0"));
     }
 
+    /** Treats these fields as absent if their JSON matches. */
+    void ignore(Pattern json, String... names) {
+        for (String name : names) {
+            fields.computeIfPresent(name, (same, given) -> json.matcher(given.text()).matches() ? null : given);
+        }
+    }
+
     /** Refuses these fields, unless they are empty arrays. */
     void refuse(String reason, String... names) {
         Stream<Bytes> given = Stream.of(names).flatMap(name -> json(name).stream());

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The record of a session. Its fields are those that clients see, and the owner. */
@@ -25,6 +26,7 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     static final long KEPT_MILLIS = 90_000;
 
     private static final long MAX_LOCK_DELAY_MILLIS = 60_000;
+    private static final Pattern DEFAULT_CHECKS = Pattern.compile("\\[\\s*\"serfHealth\"\\s*]");
     private static final String NO_CHECKS = "Trivet has no health checks. Set a TTL, and name no node or check.";
 
     /** Some clients send all fields that they receive, so the last three are ignored. */
@@ -33,9 +35,12 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
 
     static JsonObject parseFields(byte[] body) {
         ConsulFields given = new ConsulFields(body.length == 0 ? new byte[] {'{', '}'} : body, FIELDS);
-        given.refuse(NO_CHECKS, "Node", "Checks", "NodeChecks", "ServiceChecks");
         String behavior = given.text("Behavior", "release");
         Duration ttl = ConsulFields.duration("TTL", given.text("TTL", "0"));
+        if (!ttl.isZero()) {
+            given.ignore(DEFAULT_CHECKS, "Checks", "NodeChecks");
+        }
+        given.refuse(NO_CHECKS, "Node", "Checks", "NodeChecks", "ServiceChecks");
         boolean declinesChecks =
                 Stream.of("Checks", "NodeChecks").map(given::json).anyMatch(Optional::isPresent);
         if (!List.of("release", "delete").contains(behavior)) {

@@ -148,6 +148,14 @@ final class ConsulSessionTest extends ConsulFixture {
     }
 
     @Test
+    void onlyASessionWithATtlMayNameTheDefaultCheck() {
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\"]}").is(200);
+        put("session/create", "{\"TTL\": \"10s\", \"NodeChecks\": [ \"serfHealth\" ]}").is(200);
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\", \"web\"]}").is(400);
+        put("session/create", "{\"Checks\": [\"serfHealth\"]}").is(400);
+    }
+
+    @Test
     void aRenewalPassesAFullQueue() {
         restartWith(TestSettings.with(new HttpApiSettings.Capacity(1, 16 << 20, 100)));
         String renew = "session/renew/" + session("release", 0);
