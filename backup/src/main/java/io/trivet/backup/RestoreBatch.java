@@ -48,7 +48,11 @@ final class RestoreBatch {
     private List<BackupEntry> failed;
     private long progressAt;
 
-    private record Write(BackupEntry entry, Fate fate) {}
+    private record Write(BackupEntry entry, Fate fate, WriteOptions condition) {
+        static Write create(BackupEntry entry) {
+            return new Write(entry, Fate.CREATED, new WriteOptions().setIfAbsent());
+        }
+    }
 
     RestoreBatch(Vertx vertx, TrivetClient client, Existing existing, boolean dryRun, RestoreCounts counts) {
         this.vertx = vertx;
@@ -71,7 +75,7 @@ final class RestoreBatch {
         write(
                 probablyAbsent
                         ? entries.stream()
-                                .map(entry -> new Write(entry, Fate.CREATED))
+                                .map(Write::create)
                                 .toList()
                         : compare(entries));
         while (!failed.isEmpty()) {
@@ -97,9 +101,12 @@ final class RestoreBatch {
                     retryLater(entry, failures.get(i));
                     continue;
                 }
-                Fate fate = fateOf(entry, reads.get(i).result());
-                if (fate == Fate.CREATED || fate == Fate.OVERWRITTEN) {
-                    writes.add(new Write(entry, fate));
+                Optional<KeyValue> found = reads.get(i).result();
+                Fate fate = fateOf(entry, found);
+                if (fate == Fate.CREATED) {
+                    writes.add(Write.create(entry));
+                } else if (fate == Fate.OVERWRITTEN) {
+                    writes.add(new Write(entry, fate, LockKeys.whileFree(found.orElseThrow())));
                 } else {
                     finish(entry, fate);
                 }
@@ -113,7 +120,10 @@ final class RestoreBatch {
             return Fate.CREATED;
         }
         KeyValue current = found.get();
-        boolean same = entry.type().equals(current.contentType()) && Arrays.equals(entry.value(), current.value());
+        if (existing == Existing.OVERWRITE && LockKeys.isHeld(current)) {
+            return Fate.LOCKS;
+        }
+        boolean same = entry.type().equals(LockKeys.withoutHolder(current.contentType())) && Arrays.equals(entry.value(), current.value());
         return switch (existing) {
             case FAIL -> same ? Fate.UNCHANGED : Fate.CONFLICTING;
             case KEEP -> same ? Fate.UNCHANGED : Fate.KEPT;
@@ -151,13 +161,13 @@ final class RestoreBatch {
         Batch batch = client.batch();
         for (Write write : writes) {
             BackupEntry entry = write.entry();
-            WriteOptions options = new WriteOptions().setContentType(entry.type());
+            WriteOptions options = write.condition().setContentType(entry.type());
             batch.restore(
                     entry.key(),
                     Buffer.buffer(entry.value()),
                     entry.version(),
                     entry.expiresAt(),
-                    write.fate() == Fate.CREATED ? options.setIfAbsent() : options);
+                    options);
         }
         return batch.execute(REQUEST_TIMEOUT).await();
     }

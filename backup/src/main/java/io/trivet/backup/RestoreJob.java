@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.regex.Pattern;
 
 /**
  * Writes the keys of a backup into a cluster. It verifies the whole file first. A key that already has its value from
@@ -35,13 +34,6 @@ public final class RestoreJob {
     private static final int BATCH_BYTES = 512 << 10;
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
     private static final String CONSOLE_PREFIX = "trivet-console/";
-    private static final String SHEDLOCK_PREFIX = "shedlock/";
-
-    private static final String LOCK_TYPE = "application/vnd.trivet.lock";
-
-    /** Marks a key that ends with its Consul session. A restore must not return it to an earlier holder. */
-    private static final Pattern CONSUL_LOCK_TYPE =
-            Pattern.compile("application/octet-stream.*;consul-session=[0-9a-f-]{36};consul-behavior=delete.*");
 
     private final Vertx vertx;
     private final TrivetClient client;
@@ -166,11 +158,8 @@ public final class RestoreJob {
                                 .isPresent());
     }
 
-    /** The keys of ShedLock always expire, so a similar key without an expiry belongs to an application. */
     static Optional<Fate> exclusion(String key, String type, boolean expires, List<String> skip) {
-        if (type.equals(LOCK_TYPE)
-                || CONSUL_LOCK_TYPE.matcher(type).matches()
-                || expires && key.startsWith(SHEDLOCK_PREFIX)) {
+        if (LockKeys.endsWithHolder(key, type, expires)) {
             return Optional.of(Fate.LOCKS);
         }
         return key.startsWith(CONSOLE_PREFIX) || skip.stream().anyMatch(key::startsWith)
@@ -239,8 +228,9 @@ public final class RestoreJob {
             if (shown.hasFurtherVersions()) {
                 counts.addKeyWithFurtherVersions();
             }
+            String type = LockKeys.withoutHolder(shown.type());
             // A waiting batch must not hold the further versions, because its limit does not count them.
-            batch.add(new BackupEntry(shown.key(), shown.version(), shown.expiryMillis(), shown.type(), shown.value()));
+            batch.add(new BackupEntry(shown.key(), shown.version(), shown.expiryMillis(), type, shown.value()));
             batchBytes += shown.key().length() + shown.type().length() + shown.value().length;
             if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
                 send();

@@ -1,9 +1,11 @@
 package io.trivet.cli;
 
+import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
 import io.trivet.api.WriteOptions;
+import io.trivet.backup.LockKeys;
 import io.trivet.client.Batch;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -13,11 +15,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -42,23 +46,24 @@ class ExportCommand extends ClientCommand {
 
     private Map<String, String> preferSnapshot() {
         try {
-            return readEntries(new ListOptions().setSnapshot(true));
+            return readEntries(new ListOptions().setSnapshot(true), any -> {});
         } catch (TrivetException failure) {
             if (!ListOptions.isSnapshotRefusal(failure)) {
                 throw failure;
             }
             streams.tell("The cluster has refused a snapshot, so the export may show half a transaction.");
-            return readEntries(new ListOptions());
+            return readEntries(new ListOptions(), any -> {});
         }
     }
 
-    /** Leaves out the keys that expire, because a copy of a lock or an owned key would have no owner. */
-    Map<String, String> readEntries(ListOptions list) {
+    /** Leaves out locks and the keys that expire, because a copy of a lock or an owned key would have no owner. */
+    Map<String, String> readEntries(ListOptions list, Consumer<KeyValue> onListed) {
         Map<String, String> entries = new LinkedHashMap<>();
         long listed = ListKeysCommand.forEachKey(client, prefix, list, Long.MAX_VALUE, folder -> {}, entry -> {
-            if (entry.expiresAt().isEmpty()) {
+            onListed.accept(entry);
+            if (entry.expiresAt().isEmpty() && !LockKeys.endsWithHolder(entry.key(), entry.contentType(), false)) {
                 String key = entry.key().substring(prefix.length());
-                entries.put(key, format(key, entry.contentType(), entry.value()));
+                entries.put(key, format(key, LockKeys.withoutHolder(entry.contentType()), entry.value()));
                 characters += entries.get(key).length();
             }
             if (characters > MAX_CHARACTERS) {
@@ -82,13 +87,15 @@ class ExportCommand extends ClientCommand {
         private static final int KEYS_PER_TIMEOUT = 500;
         private static final String BASE64 = "[A-Za-z0-9+/]*={0,2}";
 
-        @Option(names = "--delete", description = "Also deletes the keys that the text lacks, unless they expire.")
+        @Option(names = "--delete", description = "Also deletes the keys that the text lacks, unless they expire or are locked.")
         private boolean delete;
 
         @Option(names = "--dry-run", description = "Only prints the stored (-) and the new (+) entries that differ.")
         private boolean dryRun;
 
         private final Set<String> seen = new HashSet<>();
+        private final Set<String> held = new HashSet<>();
+        private final Map<String, WriteOptions> conditions = new HashMap<>();
         private final List<String> changes = new ArrayList<>();
 
         @Override
@@ -98,12 +105,12 @@ class ExportCommand extends ClientCommand {
                         + " 'app' also covers 'apple'. Nothing was changed.");
             }
             JsonArray input = readInput();
-            Map<String, String> stored = readEntries(new ListOptions());
+            Map<String, String> stored = readEntries(new ListOptions(), this::noteHolder);
             Batch batch = client.batch();
             input.forEach(entry -> putIfChanged(entry, stored, batch));
             stored.forEach((key, old) -> {
-                if (delete && !seen.contains(key)) {
-                    batch.delete(prefix + key);
+                if (delete && !seen.contains(key) && mayChange(prefix + key)) {
+                    batch.delete(prefix + key, conditions.get(prefix + key));
                     changes.add("- " + old);
                 }
             });
@@ -123,6 +130,21 @@ class ExportCommand extends ClientCommand {
                 throw new CliFailure(CliFailure.UNKNOWN, outcome + failure.getMessage());
             });
             return done(JsonObject.of("changed", changes.size()), "Changed keys: " + changes.size() + ".");
+        }
+
+        private void noteHolder(KeyValue stored) {
+            if (LockKeys.isHeld(stored)) {
+                held.add(stored.key());
+            } else if (stored.expiresAt().isEmpty()) {
+                conditions.put(stored.key(), LockKeys.whileFree(stored));
+            }
+        }
+
+        private boolean mayChange(String key) {
+            if (held.contains(key)) {
+                streams.tell("The key '" + key + "' is locked, so it stays unchanged.");
+            }
+            return !held.contains(key);
         }
 
         private JsonArray readInput() {
@@ -150,9 +172,13 @@ class ExportCommand extends ClientCommand {
             byte[] value = json.containsKey("text")
                     ? Buffer.buffer(content).getBytes()
                     : Base64.getDecoder().decode(content);
-            String wanted = format(key, type, value);
-            if (!wanted.equals(stored.get(key))) {
-                batch.put(prefix + key, Buffer.buffer(value), new WriteOptions().setContentType(type));
+            String freeType = LockKeys.withoutHolder(type);
+            String wanted = format(key, freeType, value);
+            if (LockKeys.endsWithHolder(prefix + key, type, false)) {
+                streams.tell("The entry '" + key + "' is a lock, so it is left out.");
+            } else if (!wanted.equals(stored.get(key)) && mayChange(prefix + key)) {
+                WriteOptions condition = conditions.getOrDefault(prefix + key, new WriteOptions());
+                batch.put(prefix + key, Buffer.buffer(value), condition.setContentType(freeType));
                 changes.add((stored.containsKey(key) ? "- " + stored.get(key) + "\n" : "") + "+ " + wanted);
             }
         }
