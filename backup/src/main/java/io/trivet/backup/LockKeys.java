@@ -27,7 +27,8 @@ public final class LockKeys {
 
     public static boolean isHeld(KeyValue stored) {
         String type = stored.contentType();
-        return namesSession(type) || endsWithHolder(stored.key(), type, stored.expiresAt().isPresent());
+        return namesSession(type)
+                || endsWithHolder(stored.key(), type, stored.expiresAt().isPresent());
     }
 
     /** A session may acquire a key of Consul after the read. Other keys get no condition, because they may be busy. */

@@ -72,12 +72,7 @@ final class RestoreBatch {
     void run(List<BackupEntry> entries, boolean probablyAbsent) {
         progressAt = System.nanoTime();
         failed = new ArrayList<>();
-        write(
-                probablyAbsent
-                        ? entries.stream()
-                                .map(Write::create)
-                                .toList()
-                        : compare(entries));
+        write(probablyAbsent ? entries.stream().map(Write::create).toList() : compare(entries));
         while (!failed.isEmpty()) {
             vertx.timer(PAUSE_MILLIS).await();
             List<BackupEntry> again = failed;
@@ -123,7 +118,8 @@ final class RestoreBatch {
         if (existing == Existing.OVERWRITE && LockKeys.isHeld(current)) {
             return Fate.LOCKS;
         }
-        boolean same = entry.type().equals(LockKeys.withoutHolder(current.contentType())) && Arrays.equals(entry.value(), current.value());
+        boolean same = entry.type().equals(LockKeys.withoutHolder(current.contentType()))
+                && Arrays.equals(entry.value(), current.value());
         return switch (existing) {
             case FAIL -> same ? Fate.UNCHANGED : Fate.CONFLICTING;
             case KEEP -> same ? Fate.UNCHANGED : Fate.KEPT;
@@ -162,12 +158,7 @@ final class RestoreBatch {
         for (Write write : writes) {
             BackupEntry entry = write.entry();
             WriteOptions options = write.condition().setContentType(entry.type());
-            batch.restore(
-                    entry.key(),
-                    Buffer.buffer(entry.value()),
-                    entry.version(),
-                    entry.expiresAt(),
-                    options);
+            batch.restore(entry.key(), Buffer.buffer(entry.value()), entry.version(), entry.expiresAt(), options);
         }
         return batch.execute(REQUEST_TIMEOUT).await();
     }

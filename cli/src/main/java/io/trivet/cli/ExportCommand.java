@@ -87,7 +87,9 @@ class ExportCommand extends ClientCommand {
         private static final int KEYS_PER_TIMEOUT = 500;
         private static final String BASE64 = "[A-Za-z0-9+/]*={0,2}";
 
-        @Option(names = "--delete", description = "Also deletes the keys that the text lacks, unless they expire or are locked.")
+        @Option(
+                names = "--delete",
+                description = "Also deletes the keys that the text lacks, unless they expire or are locked.")
         private boolean delete;
 
         @Option(names = "--dry-run", description = "Only prints the stored (-) and the new (+) entries that differ.")

@@ -121,7 +121,8 @@ record ConsulEntry(
         if (map.clusterVersion() < Release.THIRD_CLUSTER_VERSION) {
             return this;
         }
-        return new ConsulEntry(key, value, flags, session, ephemeral, lockIndex, raise(createIndex), raise(modifyIndex));
+        return new ConsulEntry(
+                key, value, flags, session, ephemeral, lockIndex, raise(createIndex), raise(modifyIndex));
     }
 
     JsonObject toJson() {

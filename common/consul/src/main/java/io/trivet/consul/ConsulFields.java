@@ -56,7 +56,8 @@ final class ConsulFields {
     /** Treats these fields as absent if their JSON matches. */
     void ignore(Pattern json, String... names) {
         for (String name : names) {
-            fields.computeIfPresent(name, (same, given) -> json.matcher(given.text()).matches() ? null : given);
+            fields.computeIfPresent(
+                    name, (same, given) -> json.matcher(given.text()).matches() ? null : given);
         }
     }
 

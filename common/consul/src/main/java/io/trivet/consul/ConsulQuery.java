@@ -88,7 +88,8 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
             return entries.get(0).value().array();
         }
         JsonArray json = new JsonArray();
-        entries.forEach(entry -> json.add(form == Form.KEYS ? entry.key().text() : entry.shownIn(map).toJson()));
+        entries.forEach(entry -> json.add(
+                form == Form.KEYS ? entry.key().text() : entry.shownIn(map).toJson()));
         return json.toBuffer().getBytes();
     }
 

@@ -43,7 +43,8 @@ final class JsonArrayStream implements ApiResponse.StreamedBody {
         unsent = Optional.empty(); // A slow client must hold only the bytes that its connection counts.
         response.write("[");
         send(first, response)
-                .compose(next -> FutureSequence.repeat(next.orElseThrow(), after -> readAfter.apply(after).compose(read -> send(read, response))))
+                .compose(next -> FutureSequence.repeat(
+                        next.orElseThrow(), after -> readAfter.apply(after).compose(read -> send(read, response))))
                 .compose(sent -> response.end("]"))
                 .onFailure(cause -> revoke(cause.getMessage()));
     }

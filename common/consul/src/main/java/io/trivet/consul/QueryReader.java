@@ -50,7 +50,8 @@ final class QueryReader {
 
     /** A list of names stops after the page that exceeds {@code maxBytes}. */
     Future<ConsulQuery.Result> read(Bytes start, long maxBytes) {
-        return FutureSequence.repeat(start, after -> readPage(after).map(read -> next.filter(more -> listedBytes <= maxBytes)))
+        return FutureSequence.repeat(
+                        start, after -> readPage(after).map(read -> next.filter(more -> listedBytes <= maxBytes)))
                 .map(read -> toResult())
                 .andThen(done -> ticket.release());
     }
@@ -69,11 +70,12 @@ final class QueryReader {
         return switch (query.form()) {
             case ENTRY, RAW -> cluster.readAll(Set.of(query.key()));
             case RECURSE -> cluster.snapshot(span);
-            case KEYS -> cluster.page(span, after, false).map(page -> {
-                next = ClusterAccess.nextOf(page);
-                cluster.reserveMemory(ClusterAccess.bytesOf(page.items()));
-                return page.items();
-            });
+            case KEYS ->
+                cluster.page(span, after, false).map(page -> {
+                    next = ClusterAccess.nextOf(page);
+                    cluster.reserveMemory(ClusterAccess.bytesOf(page.items()));
+                    return page.items();
+                });
         };
     }
 
@@ -119,7 +121,8 @@ final class QueryReader {
 
     private ConsulQuery.Result toResult() {
         ClusterMap map = ClusterLookup.requireMap(services.backend().cluster());
-        boolean isFound = !entries.isEmpty() || query.form() == ConsulQuery.Form.KEYS && query.key().isEmpty();
+        boolean isFound = !entries.isEmpty()
+                || query.form() == ConsulQuery.Form.KEYS && query.key().isEmpty();
         Optional<byte[]> body = isFound ? Optional.of(query.encode(entries, map)) : Optional.empty();
         return new ConsulQuery.Result(body, query.indexOf(entries, writtenAt, map), holders, changesAt, next);
     }

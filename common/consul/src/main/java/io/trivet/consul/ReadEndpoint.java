@@ -43,12 +43,14 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
     }
 
     private Future<ApiResponse> readNow(ConsulQuery query, ApiRequest request) {
-        Supplier<QueryReader> reader = () -> new QueryReader(services, query, request.caller(), services.keys().timeoutMillis(request));
+        Supplier<QueryReader> reader = () -> new QueryReader(
+                services, query, request.caller(), services.keys().timeoutMillis(request));
         return reader.get().read().map(result -> {
             if (result.next().isEmpty()) {
                 return query.toResponse(result, 0);
             }
-            ApiResponse stream = JsonArrayStream.respond(result.toPart(), after -> reader.get().read(after, 0).map(ConsulQuery.Result::toPart));
+            ApiResponse stream = JsonArrayStream.respond(
+                    result.toPart(), after -> reader.get().read(after, 0).map(ConsulQuery.Result::toPart));
             return ConsulDialect.withIndex(stream, result.indexOfStream());
         });
     }

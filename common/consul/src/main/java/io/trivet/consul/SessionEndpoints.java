@@ -79,10 +79,15 @@ record SessionEndpoints(HttpApi.Services services) {
         User user = request.caller().user();
         ClusterAccess cluster = admit(request);
         return cluster.page(SessionLookup.RECORDS, after, true)
-                .compose(page -> new SessionLookup(cluster).findAllLive(page.items(), user).map(live -> {
-                    List<JsonObject> json = live.stream().map(session -> session.toListedJson(user)).toList();
-                    return new JsonArrayStream.Part(Json.encodeToBuffer(json).getBytes(), ClusterAccess.nextOf(page));
-                }));
+                .compose(page -> new SessionLookup(cluster)
+                        .findAllLive(page.items(), user)
+                        .map(live -> {
+                            List<JsonObject> json = live.stream()
+                                    .map(session -> session.toListedJson(user))
+                                    .toList();
+                            return new JsonArrayStream.Part(
+                                    Json.encodeToBuffer(json).getBytes(), ClusterAccess.nextOf(page));
+                        }));
     }
 
     /** Sessions are for users who may write at least one key. */

@@ -77,8 +77,11 @@ final class SessionLookup {
     }
 
     Future<List<ConsulSession>> findAllLive(List<ListedKey> records, User user) {
-        List<ListedKey> usable = records.stream().filter(item -> ConsulSession.of(item).isUsableBy(user)).toList();
-        return FutureSequence.forEachInBatches(usable, item -> add(Optional.of(item))).map(added -> allLive());
+        List<ListedKey> usable = records.stream()
+                .filter(item -> ConsulSession.of(item).isUsableBy(user))
+                .toList();
+        return FutureSequence.forEachInBatches(usable, item -> add(Optional.of(item)))
+                .map(added -> allLive());
     }
 
     private Future<Void> load(Bytes key) {
@@ -126,6 +129,8 @@ final class SessionLookup {
     long lockDelayLeft(ListedKey stored) {
         ConsulSession holder =
                 sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
-        return holder == null ? 0 : holder.lockDelayLeft(cluster.leaderTime(holder.stored().key()));
+        return holder == null
+                ? 0
+                : holder.lockDelayLeft(cluster.leaderTime(holder.stored().key()));
     }
 }

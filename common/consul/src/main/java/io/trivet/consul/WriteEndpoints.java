@@ -108,7 +108,9 @@ final class WriteEndpoints {
     private static ApiResponse toResults(WriteDraft.Result result, ClusterMap map) {
         JsonArray list = new JsonArray();
         if (result.errors().isEmpty()) {
-            result.entries().forEach(entry -> list.add(JsonObject.of("KV", entry.shownIn(map).toJson())));
+            result.entries()
+                    .forEach(entry ->
+                            list.add(JsonObject.of("KV", entry.shownIn(map).toJson())));
             return ApiResponse.json(200, JsonObject.of("Results", list, "Errors", null));
         }
         result.errors().forEach((position, reason) -> list.add(JsonObject.of("OpIndex", position, "What", reason)));

@@ -116,7 +116,8 @@ abstract class ConsulFixture {
 
     /** Unlike {@link #get}, this reads chunks, and throws if the response is incomplete. */
     JsonArray getStreamed(String target) throws IOException {
-        URLConnection connection = URI.create("http://127.0.0.1:" + port + "/v1/" + target).toURL().openConnection();
+        URLConnection connection =
+                URI.create("http://127.0.0.1:" + port + "/v1/" + target).toURL().openConnection();
         connection.setReadTimeout(20_000);
         try (InputStream body = connection.getInputStream()) {
             return new JsonArray(Buffer.buffer(body.readAllBytes()));

@@ -24,7 +24,10 @@ final class ConsulIndexTest extends ConsulFixture {
     void aChangedKeyIsAboveTheLastIndexOfItsPrefix() {
         put("kv/p/a", "v");
         long last = index(get("kv/p/?recurse"));
-        JsonObject written = put("txn", transaction(operation("set", "p/b"))).json().getJsonArray("Results").getJsonObject(0);
+        JsonObject written = put("txn", transaction(operation("set", "p/b")))
+                .json()
+                .getJsonArray("Results")
+                .getJsonObject(0);
         long index = entry("p/b").getLong("ModifyIndex");
         assertTrue(index > last);
         assertEquals(index, written.getJsonObject("KV").getLong("ModifyIndex"));
@@ -60,7 +63,16 @@ final class ConsulIndexTest extends ConsulFixture {
 
     private long indexWithFencingNumber(long number) {
         KeyState.Content value = new KeyState.Content.Value(Bytes.EMPTY, "");
-        server.workers.states.put(Bytes.utf8("k"), new KeyState(value, RowStamp.NONE, 1, KeyState.NEVER, server.workers.wallClock(), KeyClock.of(number), RecentOperations.NONE));
+        server.workers.states.put(
+                Bytes.utf8("k"),
+                new KeyState(
+                        value,
+                        RowStamp.NONE,
+                        1,
+                        KeyState.NEVER,
+                        server.workers.wallClock(),
+                        KeyClock.of(number),
+                        RecentOperations.NONE));
         return index(get("kv/k"));
     }
 
@@ -68,7 +80,13 @@ final class ConsulIndexTest extends ConsulFixture {
         ClusterMap map = FakeAdminCluster.MAP;
         ClusterMap.Header old = map.header();
         ClusterMap.Header header = new ClusterMap.Header(
-                version, old.clusterId(), old.version(), old.policy(), old.nextWorkerNumber(), old.recoveredInVersion());
-        server.cluster.map = Optional.of(new ClusterMap(header, map.workers(), map.partitions(), map.mapVoters(), map.users()));
+                version,
+                old.clusterId(),
+                old.version(),
+                old.policy(),
+                old.nextWorkerNumber(),
+                old.recoveredInVersion());
+        server.cluster.map =
+                Optional.of(new ClusterMap(header, map.workers(), map.partitions(), map.mapVoters(), map.users()));
     }
 }

@@ -103,7 +103,8 @@ final class ConsulKeyTest extends ConsulFixture {
         restartWithBatchSize(500_000);
         put("kv/a", "");
         KeyState state = server.workers.states.get(Bytes.utf8("a"));
-        List<String> names = IntStream.range(10_000, 15_000).mapToObj(i -> "k" + i).toList();
+        List<String> names =
+                IntStream.range(10_000, 15_000).mapToObj(i -> "k" + i).toList();
         names.forEach(name -> server.workers.states.put(Bytes.utf8(name), state));
         return names;
     }

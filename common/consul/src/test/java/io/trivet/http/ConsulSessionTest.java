@@ -149,9 +149,12 @@ final class ConsulSessionTest extends ConsulFixture {
 
     @Test
     void onlyASessionWithATtlMayNameTheDefaultCheck() {
-        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\"]}").is(200);
-        put("session/create", "{\"TTL\": \"10s\", \"NodeChecks\": [ \"serfHealth\" ]}").is(200);
-        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\", \"web\"]}").is(400);
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\"]}")
+                .is(200);
+        put("session/create", "{\"TTL\": \"10s\", \"NodeChecks\": [ \"serfHealth\" ]}")
+                .is(200);
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\", \"web\"]}")
+                .is(400);
         put("session/create", "{\"Checks\": [\"serfHealth\"]}").is(400);
     }
 

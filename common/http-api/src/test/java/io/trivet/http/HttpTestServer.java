@@ -119,7 +119,8 @@ final class HttpTestServer implements AutoCloseable {
                 cluster,
                 new Backend.LeaderCalls(
                         (request, timeout) -> backups.send(request, timeout),
-                        request -> Future.failedFuture("no leader"), key -> OptionalLong.of(workers.wallClock())),
+                        request -> Future.failedFuture("no leader"),
+                        key -> OptionalLong.of(workers.wallClock())),
                 backend,
                 () -> workers.wallClock() + gatewayAheadMillis);
         hub = new WatchHub(

@@ -122,7 +122,8 @@ public final class GatewayLoop {
                         endpoint, scheduler, node.membership.directory(), node.cluster, MAP_TIMEOUT_MILLIS));
     }
 
-    private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders, LeaderClocks clocks) {
+    private Backend createBackend(
+            Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders, LeaderClocks clocks) {
         AddressLookup directory = node.membership.directory();
         return new Backend(
                 new Backend.GatewayCalls(this::submit, this::run),

@@ -73,7 +73,10 @@ final class LeaderClocks {
     /** A second voter must have reached the leader's time, because the leader's clock may just have jumped. */
     private long confirmedOffset(ClusterMap map, Bytes key) {
         int partition = map.partitionOf(key.array());
-        long[] voters = map.config(partition).voters().stream().mapToLong(this::offsetOf).sorted().toArray();
+        long[] voters = map.config(partition).voters().stream()
+                .mapToLong(this::offsetOf)
+                .sorted()
+                .toArray();
         long secondHighest = voters[Math.max(0, voters.length - 2)];
         OptionalInt leader = cluster.leader(partition);
         return leader.isEmpty() ? secondHighest : Math.min(secondHighest, offsetOf(leader.getAsInt()));

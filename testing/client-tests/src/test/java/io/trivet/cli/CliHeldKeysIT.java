@@ -33,7 +33,9 @@ class CliHeldKeysIT {
     void anExportNamesNoHolder() {
         put("exported/data", "A", HELD_BY_A);
         put("exported/lock", "A", EPHEMERAL);
-        assertEquals(JsonArray.of(entry("data", FREE)), new JsonArray(trivet("export exported/", "").out()));
+        assertEquals(
+                JsonArray.of(entry("data", FREE)),
+                new JsonArray(trivet("export exported/", "").out()));
     }
 
     @Test
@@ -41,7 +43,8 @@ class CliHeldKeysIT {
         put("imported/taken", "B", HELD_BY_B);
         put("imported/new", "B", HELD_BY_B);
         put("imported/released", "B", FREE);
-        JsonArray file = JsonArray.of(entry("taken", HELD_BY_A), entry("released", HELD_BY_A), entry("lock", EPHEMERAL));
+        JsonArray file =
+                JsonArray.of(entry("taken", HELD_BY_A), entry("released", HELD_BY_A), entry("lock", EPHEMERAL));
         trivet("import imported/ --delete", file.encode()).exits(0);
         assertStored("imported/taken", "B", HELD_BY_B);
         assertStored("imported/new", "B", HELD_BY_B);
@@ -56,7 +59,8 @@ class CliHeldKeysIT {
         trivet("backup " + folder + "/ --prefix restored/", "").exits(0);
         put("restored/taken", "B", HELD_BY_B);
         put("restored/released", "B", FREE);
-        trivet("restore " + folder + "/ --prefix restored/ --existing overwrite", "").exits(0);
+        trivet("restore " + folder + "/ --prefix restored/ --existing overwrite", "")
+                .exits(0);
         assertStored("restored/taken", "B", HELD_BY_B);
         assertStored("restored/released", "A", FREE);
     }

@@ -51,7 +51,8 @@ public record Backend(
     }
 
     /** The requests for whole partitions, and the wall clock of each key's leader. */
-    public record LeaderCalls(BackupTransport backups, LinkRequestClient linkRequests, Function<Bytes, OptionalLong> clock) {}
+    public record LeaderCalls(
+            BackupTransport backups, LinkRequestClient linkRequests, Function<Bytes, OptionalLong> clock) {}
 
     /** The two ways to read and write keys. */
     public record GatewayCalls(Operations operations, Transactions transactions) {}

@@ -108,7 +108,9 @@ public final class BackupEndpoints {
                         ProblemType.COMMAND_REFUSED,
                         "This node's clock shows " + now + ", so it cannot choose safe fencing numbers."
                                 + " Nothing was changed. Set the clock."));
-        JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", corrected(now.toEpochMilli()).toString());
+        JsonObject result = new JsonObject()
+                .put("fencing_floor", floor)
+                .put("time", corrected(now.toEpochMilli()).toString());
         return new FencingFloor(backend.backups(), scheduler, BackupSettings.DEFAULTS)
                 .raise(floor, partitions, timeoutMillis)
                 .compose(raised -> SiteAccess.records(backend)

@@ -167,9 +167,7 @@ public final class KeyEndpoints {
         // Workers send the versions only with the values. One request searches one page, which bounds its cost.
         ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
         return service.list(request.caller(), span, searched, service.timeoutMillis(request))
-                .map(page -> onlyConflicts
-                        ? page.filter(item -> conflicts(item) > 0, asked.limit())
-                        : page)
+                .map(page -> onlyConflicts ? page.filter(item -> conflicts(item) > 0, asked.limit()) : page)
                 .map(page -> toResponse(page.items(), page.next(), asked.values()));
     }
 

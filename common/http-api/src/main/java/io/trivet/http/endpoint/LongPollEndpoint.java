@@ -120,7 +120,12 @@ public final class LongPollEndpoint implements Endpoint {
         /**
          * @param absenceIsChange true if the client has seen a value, false if it waits for the key to be created
          */
-        LongPoll(Vertx vertx, Supplier<Future<ApiResponse>> read, Bytes key, LongSupplier leaderTime, boolean absenceIsChange) {
+        LongPoll(
+                Vertx vertx,
+                Supplier<Future<ApiResponse>> read,
+                Bytes key,
+                LongSupplier leaderTime,
+                boolean absenceIsChange) {
             this.vertx = vertx;
             this.read = read;
             this.key = key;

@@ -67,8 +67,8 @@ final class LockWaiters {
                     return current(key, lock, stored.state().writtenAt());
                 })
                 .recover(cause -> ProblemException.hasType(cause, ProblemType.NO_SUCH_KEY)
-                                ? Future.succeededFuture(new Current(LockState.FREE, 0))
-                                : Future.failedFuture(cause));
+                        ? Future.succeededFuture(new Current(LockState.FREE, 0))
+                        : Future.failedFuture(cause));
     }
 
     void add(AcquireRequest request) {

@@ -68,6 +68,9 @@ public final class WorkerStorageReader {
     private ResultPage toResultPage(Page page) {
         ResultPage all = ResultPage.of(page);
         return new ResultPage(
-                all.items().stream().filter(item -> item.expiresAt() > backend.leaderTime(item.key())).toList(), all.next());
+                all.items().stream()
+                        .filter(item -> item.expiresAt() > backend.leaderTime(item.key()))
+                        .toList(),
+                all.next());
     }
 }
