@@ -56,7 +56,7 @@ class CliHeldKeysIT {
     void aRestoreMovesNoLock(@TempDir Path folder) {
         put("restored/taken", "A", HELD_BY_A);
         put("restored/released", "A", HELD_BY_A);
-        trivet("backup " + folder + "/ --prefix restored/", "").exits(0);
+        trivet("backup --to " + folder + "/ --prefix restored/", "").exits(0);
         put("restored/taken", "B", HELD_BY_B);
         put("restored/released", "B", FREE);
         trivet("restore " + folder + "/ --prefix restored/ --existing overwrite", "")
@@ -76,7 +76,7 @@ class CliHeldKeysIT {
     private void assertStored(String key, String value, String type) {
         JsonObject stored = trivet("get -o json " + key, "").json();
         assertEquals(type, stored.getString("type"));
-        assertEquals(value, stored.getString("text"));
+        assertEquals(value, trivet("get " + key, "").out());
     }
 
     private CliRun trivet(String line, String input) {
