@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Finds out for one request which sessions are live, and how their keys therefore appear. */
 final class SessionLookup {
-    private static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
+    static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
     private static final int READS_AT_A_TIME = 64;
     private static final int ID_CHARS = 36;
 
@@ -76,9 +76,11 @@ final class SessionLookup {
         return load(ConsulSession.keyOf(id)).map(loaded -> live(id));
     }
 
-    Future<List<ConsulSession>> findAllLive(User user) {
-        return cluster.list(RECORDS, true, item -> ConsulSession.of(item).isUsableBy(user))
-                .compose(items -> FutureSequence.forEachInBatches(items, item -> add(Optional.of(item))))
+    Future<List<ConsulSession>> findAllLive(List<ListedKey> records, User user) {
+        List<ListedKey> usable = records.stream()
+                .filter(item -> ConsulSession.of(item).isUsableBy(user))
+                .toList();
+        return FutureSequence.forEachInBatches(usable, item -> add(Optional.of(item)))
                 .map(added -> allLive());
     }
 
@@ -93,7 +95,7 @@ final class SessionLookup {
         }
         ListedKey stored = found.get();
         ConsulSession session = ConsulSession.of(stored);
-        if (!session.isLive() || cluster.wallClock() < session.endsAt()) {
+        if (!session.isLive() || cluster.leaderTime(stored.key()) < session.endsAt()) {
             sessions.put(stored.key(), session);
             return Future.succeededFuture();
         }
@@ -127,6 +129,8 @@ final class SessionLookup {
     long lockDelayLeft(ListedKey stored) {
         ConsulSession holder =
                 sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
-        return holder == null ? 0 : holder.lockDelayLeft(cluster.wallClock());
+        return holder == null
+                ? 0
+                : holder.lockDelayLeft(cluster.leaderTime(holder.stored().key()));
     }
 }

@@ -31,6 +31,23 @@ final class ConsulSessionTest extends ConsulFixture {
         assertEquals(2, entry("k").getInteger("LockIndex"));
     }
 
+    /** S8 */
+    @Test
+    void aFastGatewayEndsNoSession() {
+        String id = hold("k", "release", 0);
+        server.gatewayAheadMillis = 250_000;
+        assertEquals(id, entry("k").getString("Session"));
+        put("session/renew/" + id, "").is(200);
+    }
+
+    /** S8 */
+    @Test
+    void aFastGatewaySkipsNoLockDelay() {
+        destroy(hold("k", "delete", 50));
+        server.gatewayAheadMillis = 60_000;
+        put("kv/k?acquire=" + session("release", 0), "").hasBody("false");
+    }
+
     /** S2 */
     @Test
     void aLateRenewalCannotBringBackASession() {
@@ -128,6 +145,17 @@ final class ConsulSessionTest extends ConsulFixture {
         put("session/renew/" + id, "").is(200);
         server.workers.clockAhead.set(1_000_000);
         assertTrue(get("session/list").text().contains(id));
+    }
+
+    @Test
+    void onlyASessionWithATtlMayNameTheDefaultCheck() {
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\"]}")
+                .is(200);
+        put("session/create", "{\"TTL\": \"10s\", \"NodeChecks\": [ \"serfHealth\" ]}")
+                .is(200);
+        put("session/create", "{\"TTL\": \"10s\", \"Checks\": [\"serfHealth\", \"web\"]}")
+                .is(400);
+        put("session/create", "{\"Checks\": [\"serfHealth\"]}").is(400);
     }
 
     @Test
