@@ -68,8 +68,10 @@ final class ClockComparisonTest {
     @Test
     void aNodeThatStartsWithAWrongClockUsesTheTimeOfTheMajority() {
         errors[0] = MINUTE;
-        start();
-        assertClock(0, true);
+assertEquals(0, clock.agreedMillis());
+start();
+assertClock(0, true);
+assertEquals(clock.millis(), clock.agreedMillis());
     }
 
     @Test

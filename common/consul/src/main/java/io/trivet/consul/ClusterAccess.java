@@ -72,8 +72,8 @@ final class ClusterAccess {
                 .getBytes());
     }
 
-    long leaderTime(Bytes key) {
-        return keys.leaderTime(key);
+    long agreedTime() {
+        return keys.agreedTime();
     }
 
     /** Throws after the deadline, which ends all retries. */

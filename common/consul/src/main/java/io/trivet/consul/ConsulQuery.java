@@ -29,7 +29,7 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
     /**
      * @param body empty for the status 404
      * @param holders the records of the sessions that hold the keys
-     * @param changesAt the monotonic time at which the first key expires or the first holder is due
+     * @param changesAt the time at which the first key expires or the first holder is due
      * @param next present if the result has only the names up to this key
      */
     record Result(Optional<byte[]> body, long index, Set<Bytes> holders, long changesAt, Optional<Bytes> next) {

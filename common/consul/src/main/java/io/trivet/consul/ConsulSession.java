@@ -86,9 +86,9 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
         return stored.expiresAt() - KEPT_MILLIS;
     }
 
-    long lockDelayLeft(long leaderTime) {
+    long lockDelayLeft(long agreedTime) {
         long delay = Math.min(MAX_LOCK_DELAY_MILLIS, fields.getLong("LockDelay") / 1_000_000);
-        return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - leaderTime));
+        return isLive() ? 0 : Math.max(0, Math.min(delay, endsAt() + delay - agreedTime));
     }
 
     boolean deletesKeys() {

@@ -33,7 +33,7 @@ final class QueryReader {
     private Optional<Bytes> next = Optional.empty();
     private long listedBytes;
     private long writtenAt;
-    private long changesAt;
+    private long changesAt = KeyState.NEVER;
 
     QueryReader(HttpApi.Services services, ConsulQuery query, Caller caller, long timeoutMillis) {
         this.services = services;
@@ -41,7 +41,7 @@ final class QueryReader {
         this.caller = caller;
         this.timeoutMillis = timeoutMillis;
         this.ticket = services.memory().newTicket();
-        this.changesAt = services.scheduler().nowMillis() + Integer.MAX_VALUE;
+        
     }
 
     Future<ConsulQuery.Result> read() {
@@ -85,19 +85,12 @@ final class QueryReader {
             sessions.visible(item).ifPresent(entry -> {
                 entries.add(entry);
                 writtenAt = Math.max(writtenAt, item.writtenAt());
-                expectChange(item.key(), item.expiresAt());
+                changesAt = Math.min(changesAt, item.expiresAt());
             });
         }
         for (ConsulSession holder : sessions.allLive()) {
             holders.add(holder.stored().key());
-            expectChange(holder.stored().key(), holder.endsAt());
-        }
-    }
-
-    private void expectChange(Bytes key, long leaderTime) {
-        if (leaderTime != KeyState.NEVER) {
-            long millisLeft = Math.min(leaderTime - services.keys().leaderTime(key), Integer.MAX_VALUE);
-            changesAt = Math.min(changesAt, services.scheduler().nowMillis() + millisLeft);
+            changesAt = Math.min(changesAt, holder.endsAt());
         }
     }
 

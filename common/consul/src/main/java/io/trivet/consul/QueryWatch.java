@@ -192,7 +192,7 @@ final class QueryWatch {
             dropResult();
         }
         due.cancel();
-        long millis = result.changesAt() - scheduler.nowMillis();
+        long millis = Math.min(result.changesAt() - services.keys().wallClock(), Integer.MAX_VALUE);
         due = scheduler.schedule(Math.max(PAUSE_MILLIS, millis), this::requestRead);
         return null;
     }

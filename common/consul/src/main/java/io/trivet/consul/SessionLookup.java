@@ -95,7 +95,7 @@ final class SessionLookup {
         }
         ListedKey stored = found.get();
         ConsulSession session = ConsulSession.of(stored);
-        if (!session.isLive() || cluster.leaderTime(stored.key()) < session.endsAt()) {
+        if (!session.isLive() || cluster.agreedTime() < session.endsAt()) {
             sessions.put(stored.key(), session);
             return Future.succeededFuture();
         }
@@ -131,6 +131,6 @@ final class SessionLookup {
                 sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
         return holder == null
                 ? 0
-                : holder.lockDelayLeft(cluster.leaderTime(holder.stored().key()));
+                : holder.lockDelayLeft(cluster.agreedTime());
     }
 }

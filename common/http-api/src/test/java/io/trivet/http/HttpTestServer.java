@@ -1,5 +1,6 @@
 package io.trivet.http;
 
+import io.trivet.scheduler.NodeClock;
 import static io.trivet.fixture.Waits.await;
 
 import io.netty.channel.ChannelOption;
@@ -111,7 +112,9 @@ final class HttpTestServer implements AutoCloseable {
                 new Random(1)::nextLong,
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
-        Backend all = new Backend(
+        NodeClock clock = new NodeClock(() -> workers.wallClock() + gatewayAheadMillis, workers::wallClock);
+clock.onCompared(0, false);
+Backend all = new Backend(
                 new Backend.GatewayCalls(gateway::submit, transaction -> TransactionDriver.run(gateway, transaction)),
                 backend,
                 backend,
@@ -119,10 +122,9 @@ final class HttpTestServer implements AutoCloseable {
                 cluster,
                 new Backend.LeaderCalls(
                         (request, timeout) -> backups.send(request, timeout),
-                        request -> Future.failedFuture("no leader"),
-                        key -> OptionalLong.of(workers.wallClock())),
+                        request -> Future.failedFuture("no leader")),
                 backend,
-                () -> workers.wallClock() + gatewayAheadMillis);
+                clock);
         hub = new WatchHub(
                 leaders,
                 VertxScheduler.forCurrentEventLoop(vertx),

@@ -90,7 +90,7 @@ public final class GatewayLoop {
             Supplier<Future<Void>> leave,
             BooleanSupplier isLeaving) {}
 
-    GatewayLoop(Vertx vertx, Node node, LeaderClocks clocks, Scheduler scheduler, RpcEndpoint endpoint) {
+    GatewayLoop(Vertx vertx, Node node, Scheduler scheduler, RpcEndpoint endpoint) {
         WatchSettings watch = node.settings.watch();
         this.node = node;
         this.gateway = createGateway(node, scheduler, endpoint);
@@ -98,7 +98,7 @@ public final class GatewayLoop {
         RpcLeaderClient leaders = new RpcLeaderClient(endpoint, node.cluster, node.membership.directory(), search);
         this.watchHub =
                 new WatchHub(leaders, scheduler, new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
-        this.backend = createBackend(scheduler, endpoint, leaders, clocks);
+        this.backend = createBackend(scheduler, endpoint, leaders);
         this.api = new HttpApi(
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx, node.membership.clock()),
@@ -122,8 +122,7 @@ public final class GatewayLoop {
                         endpoint, scheduler, node.membership.directory(), node.cluster, MAP_TIMEOUT_MILLIS));
     }
 
-    private Backend createBackend(
-            Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders, LeaderClocks clocks) {
+    private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders) {
         AddressLookup directory = node.membership.directory();
         return new Backend(
                 new Backend.GatewayCalls(this::submit, this::run),
@@ -131,9 +130,9 @@ public final class GatewayLoop {
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
                 new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
-                new Backend.LeaderCalls(leaders, leaders, clocks::timeOf),
+                new Backend.LeaderCalls(leaders, leaders),
                 node.telemetry,
-                scheduler::wallClockMillis);
+                node.membership.clock());
     }
 
     /**

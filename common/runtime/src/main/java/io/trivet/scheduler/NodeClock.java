@@ -27,6 +27,11 @@ public final class NodeClock {
         return correct(systemMillis());
     }
 
+    /** Returns 0 until the first comparison, so that a node that starts with a wrong clock finds nothing due. */
+    public long agreedMillis() {
+        return agreedOrigin.isPresent() ? millis() : 0;
+    }
+
     public long systemMillis() {
         return system.getAsLong();
     }

@@ -1,5 +1,8 @@
 package io.trivet.system;
 
+import io.trivet.system.upgrade.UnretriedCalls;
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.system.cluster.NodeUnderTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,16 +31,19 @@ class ImpairedWorkerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int PARTITIONS = 3;
     private static final int EXPIRING_KEYS = 30;
-    private static final int TWO_HOURS = 7_200;
+    private static final int CONSUL_PORT_OFFSET = 500;
+private static final int TWO_HOURS = 7_200;
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;
+private UnretriedCalls calls;
 
     @BeforeEach
     void open() throws IOException {
         cluster = new LocalTestCluster(1, 3, PatchedLauncher.command(List.of(ClockOffset.PATCH)), true, TlsMode.OFF);
         fixture = new ClusterFixture(cluster, Path.of("target", "impaired-logs"));
-        LocalCliDriver.addSettings(cluster.data(), JsonObject.of("c1", JsonObject.of("PARTITIONS", PARTITIONS)));
+calls = new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN);
+        LocalCliDriver.addSettings(cluster.data(), JsonObject.of("c1", JsonObject.of("PARTITIONS", PARTITIONS), "w1", JsonObject.of("CONSUL_PORT", consul().port())));
     }
 
     @AfterEach
@@ -55,15 +61,22 @@ class ImpairedWorkerIT {
         });
     }
 
+    private NodeUnderTest consul() {
+        return new NodeUnderTest("w1", cluster.node("w1").port() + CONSUL_PORT_OFFSET);
+    }
+
     private void survivesAWrongClock() {
         awaitW1("", 1);
         sendToExpiringKeys(HttpMethod.PUT, "?ttl=1h", 201);
+String session = calls.expect(200, consul(), "PUT /v1/session/create {'TTL':'600s'}").json().getString("ID");
+calls.expect(200, consul(), "PUT /v1/kv/leader?acquire=" + session);
 
         cluster.clocks().orElseThrow().accept("w1", TWO_HOURS);
-        sendToExpiringKeys(HttpMethod.GET, "", 200);
+        assertTrue(calls.expect(200, consul(), "GET /v1/kv/leader").text().contains(session));
+sendToExpiringKeys(HttpMethod.GET, "", 200);
         awaitW1("its clock is wrong", 0);
-        assertEquals(503, send(HttpMethod.GET, "/health/ready").status());
-        assertTrue(send(HttpMethod.GET, "/v1/diagnosis").content().contains("w1 avoids leading"));
+        calls.expect(503, cluster.node("w1"), "GET /health/ready");
+        assertTrue(calls.expect(200, cluster.node("w1"), "GET /v1/diagnosis").text().contains("w1 avoids leading"));
 
         cluster.killDirectly("w3");
         sendToExpiringKeys(HttpMethod.PUT, "?ttl=1h", 200);
@@ -72,7 +85,7 @@ class ImpairedWorkerIT {
 
         cluster.clocks().orElseThrow().accept("w1", 0);
         awaitW1("", 1);
-        assertEquals(200, send(HttpMethod.GET, "/health/ready").status());
+        calls.expect(200, cluster.node("w1"), "GET /health/ready");
     }
 
     private void survivesLostRows() {
@@ -102,14 +115,7 @@ class ImpairedWorkerIT {
 
     private void sendToExpiringKeys(HttpMethod method, String query, int status) {
         for (int i = 0; i < EXPIRING_KEYS; i++) {
-            TestHttpClient.Answer answer = send(method, "/v1/kv/expiring" + i + query);
-            assertEquals(status, answer.status(), answer.content());
-        }
-    }
-
-    private TestHttpClient.Answer send(HttpMethod method, String path) {
-        TestHttpClient.Request request = new TestHttpClient.Request(method, path, Map.of(), "");
-        return Waits.await(
-                path, TIMEOUT, fixture.loop().submit(() -> fixture.http().send(cluster.node("w1"), request)));
-    }
+            calls.expect(status, cluster.node("w1"), method + " /v1/kv/expiring" + i + query);
+}
+}
 }

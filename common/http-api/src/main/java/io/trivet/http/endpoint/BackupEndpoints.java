@@ -31,7 +31,6 @@ public final class BackupEndpoints {
     private static final String STREAM_TYPE = "application/vnd.trivet.backup-stream";
     private static final String PLAN_VERSION = "plan_version";
     private static final int MAX_RUNNING = 2;
-    private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
     private static final long RESTORE_TIMEOUT_MILLIS = 20_000;
 
     private final Backend backend;
@@ -79,20 +78,13 @@ public final class BackupEndpoints {
         }
         Supplier<Future<JsonObject>> sites = () -> SiteAccess.describeBackup(backend, prefix);
         return Future.succeededFuture(ApiResponse.stream(
-                STREAM_TYPE, new BackupStream(header, driver, sites, this::corrected, scheduler, state.free::release)));
-    }
-
-    /** Clients leave out the keys that have expired at this time, so it must not come from a clock that is ahead. */
-    private Instant corrected(long ownMillis) {
-        long now = backend.wallClock().getAsLong();
-        long aheadMillis = now - backend.leaders().clock().apply(Bytes.EMPTY).orElse(now);
-        return Instant.ofEpochMilli(aheadMillis > CLOCK_TOLERANCE_MILLIS ? ownMillis - aheadMillis : ownMillis);
+                STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, state.free::release)));
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */
     public Future<ApiResponse> reportDone(ApiRequest request) {
         request.caller().requireList(Bytes.EMPTY);
-        state.lastSuccessSeconds = backend.wallClock().getAsLong() / 1_000;
+        state.lastSuccessSeconds = backend.clock().millis() / 1_000;
         return Future.succeededFuture(ApiResponse.of(204));
     }
 
@@ -102,15 +94,13 @@ public final class BackupEndpoints {
                 PLAN_VERSION, request.query().get(PLAN_VERSION).orElse("0"), 0, SitePlan.MAX_VERSION);
         int partitions =
                 ClusterLookup.requireMap(backend.cluster()).partitions().size();
-        Instant now = Instant.ofEpochMilli(backend.wallClock().getAsLong());
+        Instant now = Instant.ofEpochMilli(backend.clock().millis());
         long floor = FencingFloor.at(now.toEpochMilli())
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.COMMAND_REFUSED,
                         "This node's clock shows " + now + ", so it cannot choose safe fencing numbers."
                                 + " Nothing was changed. Set the clock."));
-        JsonObject result = new JsonObject()
-                .put("fencing_floor", floor)
-                .put("time", corrected(now.toEpochMilli()).toString());
+        JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", now.toString());
         return new FencingFloor(backend.backups(), scheduler, BackupSettings.DEFAULTS)
                 .raise(floor, partitions, timeoutMillis)
                 .compose(raised -> SiteAccess.records(backend)

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +39,6 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
     private final JsonObject header;
     private final BackupDriver driver;
     private final Supplier<Future<JsonObject>> sites;
-    private final LongFunction<Instant> correctTime;
     private final Scheduler scheduler;
     private final Runnable onClosed;
     private Optional<HttpServerResponse> response = Optional.empty();
@@ -52,11 +50,9 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
             JsonObject header,
             Function<BackupSink, BackupDriver> driver,
             Supplier<Future<JsonObject>> sites,
-            LongFunction<Instant> correctTime,
             Scheduler scheduler,
             Runnable onClosed) {
         this.sites = sites;
-        this.correctTime = correctTime;
         this.header = header;
         this.driver = driver.apply(this);
         this.scheduler = scheduler;
@@ -80,7 +76,7 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
     }
 
     private void succeed(BackupDriver.Result result, JsonObject facts) {
-        String moment = correctTime.apply(result.momentMillis()).toString();
+        String moment = Instant.ofEpochMilli(result.momentMillis()).toString();
         LOG.info("Sent a backup of the moment {}. Holds on writes: {}", moment, result.holds());
         end(
                 'E',

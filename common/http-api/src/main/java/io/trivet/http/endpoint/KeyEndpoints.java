@@ -166,13 +166,12 @@ public final class KeyEndpoints {
         }
         // Workers send the versions only with the values. One request searches one page, which bounds its cost.
         ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
+        long now = service.wallClock();
         return service.list(request.caller(), span, searched, service.timeoutMillis(request))
-                .map(page -> onlyConflicts ? page.filter(item -> conflicts(item) > 0, asked.limit()) : page)
+                .map(page -> onlyConflicts
+                        ? page.filter(item -> SharedKeyRules.conflicts(item.shared(), now) > 0, asked.limit())
+                        : page)
                 .map(page -> toResponse(page.items(), page.next(), asked.values()));
-    }
-
-    private long conflicts(ListedKey item) {
-        return item.shared().isEmpty() ? 0 : SharedKeyRules.conflicts(item.shared(), service.leaderTime(item.key()));
     }
 
     private ApiResponse toResponse(List<ListedKey> items, Optional<String> next, boolean withValues) {
@@ -182,7 +181,7 @@ public final class KeyEndpoints {
             if (item.isFolder()) {
                 folders.add(item.key().text());
             } else {
-                keys.add(toJson(item, withValues, conflicts(item)));
+                keys.add(toJson(item, withValues, SharedKeyRules.conflicts(item.shared(), service.wallClock())));
             }
         }
         JsonObject json = new JsonObject().put("keys", keys);

@@ -80,7 +80,7 @@ public final class LongPollEndpoint implements Endpoint {
                 vertx,
                 () -> service.calls().readForLongPoll(caller, queueMillis, () -> read.serve(request.afterQueue(0))),
                 key,
-                () -> service.leaderTime(key),
+                service::wallClock,
                 absenceIsChange);
         WatchHub.Subscription subscription = watchService
                 .watchers()
@@ -108,7 +108,7 @@ public final class LongPollEndpoint implements Endpoint {
         private final Vertx vertx;
         private final Supplier<Future<ApiResponse>> read;
         private final Bytes key;
-        private final LongSupplier leaderTime;
+        private final LongSupplier wallClock;
         private final boolean absenceIsChange;
         private final Promise<ApiResponse> response = Promise.promise();
         private Optional<AsyncResult<ApiResponse>> last = Optional.empty();
@@ -124,12 +124,12 @@ public final class LongPollEndpoint implements Endpoint {
                 Vertx vertx,
                 Supplier<Future<ApiResponse>> read,
                 Bytes key,
-                LongSupplier leaderTime,
+                LongSupplier wallClock,
                 boolean absenceIsChange) {
             this.vertx = vertx;
             this.read = read;
             this.key = key;
-            this.leaderTime = leaderTime;
+            this.wallClock = wallClock;
             this.absenceIsChange = absenceIsChange;
         }
 
@@ -178,7 +178,7 @@ public final class LongPollEndpoint implements Endpoint {
         private void rereadAtExpiry(ApiResponse found) {
             vertx.cancelTimer(expiryTimer);
             found.header(ApiHeaders.EXPIRES_AT)
-                    .map(instant -> Instant.parse(instant).toEpochMilli() - leaderTime.getAsLong())
+                    .map(instant -> Instant.parse(instant).toEpochMilli() - wallClock.getAsLong())
                     .ifPresent(millis -> expiryTimer =
                             vertx.setTimer(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis), fired -> readKey()));
         }

@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
  * of its wait. So a lease starts just before the response, and only while its client is connected.
  */
 final class AcquireRequest {
-    /** A refusal after a call means that this node's view of the lock is off. */
+    /** A refusal after a call means that this node's clock or its view of the lock is off. */
     private static final long PAUSE_AFTER_REFUSAL_MILLIS = 100;
 
     private final KeyValueService service;

@@ -81,8 +81,7 @@ public final class LockEndpoints {
     /** The ETag and the expiry are those of the holders, so that a long poll waits until the holders change. */
     public Future<ApiResponse> show(ApiRequest request) {
         return waiters.read(request.caller(), LockParameters.key(request), service.timeoutMillis(request))
-                .map(current -> {
-                    LockState lock = current.lock();
+                .map(lock -> {
                     // Fencing numbers grow, so other holders cannot have the same count and the same highest number.
                     long highest = lock.holders().stream()
                             .mapToLong(Holder::fencingNumber)
@@ -95,7 +94,7 @@ public final class LockEndpoints {
                                     .isPresent();
                     ApiResponse response = known
                             ? ApiResponse.of(304)
-                            : ApiResponse.json(200, toJson(LockParameters.name(request), current));
+                            : ApiResponse.json(200, toJson(LockParameters.name(request), lock));
                     lock.holders().stream()
                             .mapToLong(Holder::expiresAt)
                             .min()
@@ -117,15 +116,16 @@ public final class LockEndpoints {
         return service.list(request.caller(), span, withValues, pageBytes, service.timeoutMillis(request))
                 .map(found -> {
                     JsonArray locks = new JsonArray();
+                    long now = service.wallClock();
                     for (ListedKey item : found.items()) {
                         item.value()
                                 .flatMap(bytes ->
                                         LockCodec.decode(new KeyState.Content.Value(bytes, item.contentType())))
-                                .map(lock -> waiters.current(item.key(), lock, item.writtenAt()))
-                                .filter(current -> !current.lock().holders().isEmpty()
-                                        || !current.lock().queue(current.now()).isEmpty())
-                                .ifPresent(current ->
-                                        locks.add(toJson(item.key().text().substring(prefix.length()), current)));
+                                .map(lock -> lock.at(now))
+                                .filter(lock -> !lock.holders().isEmpty()
+                                        || !lock.queue(now).isEmpty())
+                                .ifPresent(lock ->
+                                        locks.add(toJson(item.key().text().substring(prefix.length()), lock)));
                     }
                     JsonObject json = JsonObject.of("locks", locks);
                     found.next().ifPresent(token -> json.put("next", token));
@@ -133,8 +133,7 @@ public final class LockEndpoints {
                 });
     }
 
-    private static JsonObject toJson(String name, LockWaiters.Current current) {
-        LockState lock = current.lock();
+    private JsonObject toJson(String name, LockState lock) {
         JsonArray holders = new JsonArray();
         lock.holders()
                 .forEach(holder -> holders.add(JsonObject.of(
@@ -149,7 +148,7 @@ public final class LockEndpoints {
                         "expires_at",
                         Instant.ofEpochMilli(holder.expiresAt()).toString())));
         JsonArray queue = new JsonArray();
-        lock.queue(current.now())
+        lock.queue(service.wallClock())
                 .forEach(waiter -> queue.add(
                         JsonObject.of(LockParameters.LEASE_ID, waiter.leaseId().toString(), "owner", waiter.owner())));
         return JsonObject.of("name", name, "holders", holders, "waiters", queue);

@@ -51,24 +51,16 @@ final class LockWaiters {
         this.waiting = waiting;
     }
 
-    /** A lock without the holders and waiters that have expired at this time of its leader. */
-    record Current(LockState lock, long now) {}
-
-    /** The known time of the leader lags a little, so the last write may have a later time. */
-    Current current(Bytes key, LockState stored, long writtenAt) {
-        long now = Math.max(writtenAt, service.leaderTime(key));
-        return new Current(stored.at(now), now);
-    }
-
-    Future<Current> read(Caller caller, Bytes key, long timeoutMillis) {
+    /** Returns the present state of a lock, by this node's clock. */
+    Future<LockState> read(Caller caller, Bytes key, long timeoutMillis) {
         return service.readLinearizable(caller, key, timeoutMillis)
-                .map(stored -> {
-                    LockState lock = LockCodec.decode(stored.content()).orElseThrow(OutcomeMapper::notALock);
-                    return current(key, lock, stored.state().writtenAt());
-                })
-                .recover(cause -> ProblemException.hasType(cause, ProblemType.NO_SUCH_KEY)
-                        ? Future.succeededFuture(new Current(LockState.FREE, 0))
-                        : Future.failedFuture(cause));
+                .compose(
+                        stored -> Future.succeededFuture(LockCodec.decode(stored.content())
+                                .orElseThrow(OutcomeMapper::notALock)
+                                .at(service.wallClock())),
+                        cause -> ProblemException.hasType(cause, ProblemType.NO_SUCH_KEY)
+                                ? Future.succeededFuture(LockState.FREE)
+                                : Future.failedFuture(cause));
     }
 
     void add(AcquireRequest request) {
@@ -133,14 +125,13 @@ final class LockWaiters {
                     });
         }
 
-        private void onRead(AsyncResult<Current> read, Set<AcquireRequest> idle) {
+        private void onRead(AsyncResult<LockState> lock, Set<AcquireRequest> idle) {
             long pauseMillis = MAX_READ_INTERVAL_MILLIS;
-            if (read.succeeded()) {
-                Current current = read.result();
-                call(current.lock, current.now, idle);
-                pauseMillis = Math.min(pauseMillis, millisUntilExpiry(current.lock, current.now));
-            } else if (!ProblemException.hasType(read.cause(), ProblemType.OVERLOADED)) {
-                failAll(read.cause());
+            if (lock.succeeded()) {
+                call(lock.result(), idle);
+                pauseMillis = Math.min(pauseMillis, millisUntilExpiry(lock.result()));
+            } else if (!ProblemException.hasType(lock.cause(), ProblemType.OVERLOADED)) {
+                failAll(lock.cause());
             }
             reading = false;
             if (readAgain) {
@@ -151,7 +142,8 @@ final class LockWaiters {
         }
 
         /** Calls the requests whose turn it is, and those that the lock does not count as waiting any more. */
-        private void call(LockState lock, long now, Set<AcquireRequest> idle) {
+        private void call(LockState lock, Set<AcquireRequest> idle) {
+            long now = service.wallClock();
             List<Waiter> inTurn = lock.inTurn(now);
             Set<UUID> behind = lock.queue(now).stream()
                     .skip(inTurn.size())
@@ -168,7 +160,8 @@ final class LockWaiters {
             }
         }
 
-        private long millisUntilExpiry(LockState lock, long now) {
+        private long millisUntilExpiry(LockState lock) {
+            long now = service.wallClock();
             return LongStream.concat(
                             lock.holders().stream().mapToLong(Holder::expiresAt),
                             lock.inTurn(now).stream().mapToLong(Waiter::waitsUntil))

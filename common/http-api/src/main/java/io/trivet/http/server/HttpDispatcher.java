@@ -46,7 +46,7 @@ public final class HttpDispatcher {
         this.memory = memory;
         this.queue = queue;
         this.telemetry = backend.telemetry();
-        this.writer = new ResponseWriter(vertx, settings.timeouts(), backend.wallClock());
+        this.writer = new ResponseWriter(vertx, settings.timeouts(), backend.clock()::millis);
     }
 
     /** Any thread may call this. */

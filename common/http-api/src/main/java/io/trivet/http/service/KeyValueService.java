@@ -94,12 +94,13 @@ public final class KeyValueService {
         return settings;
     }
 
-    public long wallClock() {
-        return backend.wallClock().getAsLong();
+    /** Use this time for a decision that ends something. See {@code NodeClock.agreedMillis}. */
+    public long agreedTime() {
+        return backend.clock().agreedMillis();
     }
 
-    public long leaderTime(Bytes key) {
-        return backend.leaderTime(key);
+    public long wallClock() {
+        return backend.clock().millis();
     }
 
     public WriteOptions writeOptions(ApiRequest request) {

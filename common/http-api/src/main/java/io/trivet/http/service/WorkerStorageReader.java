@@ -47,7 +47,7 @@ public final class WorkerStorageReader {
     Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {
         return backend.storage()
                 .row(worker, key, timeoutMillis)
-                .map(row -> row.filter(stored -> !stored.state().isExpired(backend.leaderTime(key))))
+                .map(row -> row.filter(stored -> !stored.state().isExpired(now())))
                 .recover(OutcomeMapper::mapUnavailable);
     }
 
@@ -66,11 +66,13 @@ public final class WorkerStorageReader {
     }
 
     private ResultPage toResultPage(Page page) {
+        long now = now();
         ResultPage all = ResultPage.of(page);
         return new ResultPage(
-                all.items().stream()
-                        .filter(item -> item.expiresAt() > backend.leaderTime(item.key()))
-                        .toList(),
-                all.next());
+                all.items().stream().filter(item -> item.expiresAt() > now).toList(), all.next());
+    }
+
+    private long now() {
+        return backend.clock().millis();
     }
 }

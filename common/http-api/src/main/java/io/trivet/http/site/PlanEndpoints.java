@@ -126,7 +126,7 @@ public final class PlanEndpoints {
 
     private ApiResponse respond(SiteOffer offer, SiteReport report) {
         return ApiResponse.json(
-                200, SiteStatus.toJson(offer, report, backend.wallClock().getAsLong()));
+                200, SiteStatus.toJson(offer, report, backend.clock().millis()));
     }
 
     private static ProblemException refusal(String reason) {

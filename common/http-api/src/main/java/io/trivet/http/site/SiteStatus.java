@@ -30,7 +30,7 @@ public final class SiteStatus {
             Future<SiteReport> stored =
                     offer.equals(SiteOffer.NONE) ? Future.succeededFuture(SiteReport.NONE) : records.report();
             return stored.map(
-                    report -> toJson(offer, report, backend.wallClock().getAsLong()));
+                    report -> toJson(offer, report, backend.clock().millis()));
         });
     }
 
