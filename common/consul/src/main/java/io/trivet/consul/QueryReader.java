@@ -41,7 +41,6 @@ final class QueryReader {
         this.caller = caller;
         this.timeoutMillis = timeoutMillis;
         this.ticket = services.memory().newTicket();
-        
     }
 
     Future<ConsulQuery.Result> read() {

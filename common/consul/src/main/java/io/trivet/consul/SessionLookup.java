@@ -129,8 +129,6 @@ final class SessionLookup {
     long lockDelayLeft(ListedKey stored) {
         ConsulSession holder =
                 sessions.get(ConsulSession.keyOf(ConsulEntry.of(stored).session()));
-        return holder == null
-                ? 0
-                : holder.lockDelayLeft(cluster.agreedTime());
+        return holder == null ? 0 : holder.lockDelayLeft(cluster.agreedTime());
     }
 }

@@ -1,6 +1,5 @@
 package io.trivet.http;
 
-import io.trivet.scheduler.NodeClock;
 import static io.trivet.fixture.Waits.await;
 
 import io.netty.channel.ChannelOption;
@@ -20,6 +19,7 @@ import io.trivet.http.connection.HttpServerInternals;
 import io.trivet.http.secure.Https;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.memory.MemoryBudget;
+import io.trivet.scheduler.NodeClock;
 import io.trivet.scheduler.VertxScheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -31,7 +31,6 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Random;
 
 /** Runs a real HTTP server and a real gateway against in-memory workers. */
@@ -113,8 +112,8 @@ final class HttpTestServer implements AutoCloseable {
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
         NodeClock clock = new NodeClock(() -> workers.wallClock() + gatewayAheadMillis, workers::wallClock);
-clock.onCompared(0, false);
-Backend all = new Backend(
+        clock.onCompared(0, false);
+        Backend all = new Backend(
                 new Backend.GatewayCalls(gateway::submit, transaction -> TransactionDriver.run(gateway, transaction)),
                 backend,
                 backend,
@@ -136,7 +135,7 @@ Backend all = new Backend(
         shared.start(vertx, cluster, backend);
         api = new HttpApi(
                 vertx,
-                VertxScheduler.forCurrentEventLoop(vertx),
+                VertxScheduler.forCurrentEventLoop(vertx, clock),
                 all,
                 new WatchService(hub::watch, readiness, watch.backlogBytes()),
                 shared);

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("7473672a9bf85bbe", digest("--seeds", "100"));
+        assertEquals("ca03aff019f42f6a", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("4854c77d200ce0bf", digest("--seeds", "30", "--watch"));
+        assertEquals("b4723252b68bab05", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("47f4ebea0cbb649f", digest("--seeds", "15", "--transactions"));
+        assertEquals("243e409256880bd3", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -1,27 +1,23 @@
 package io.trivet.system;
 
-import io.trivet.system.upgrade.UnretriedCalls;
-import io.trivet.local.tools.HttpAccess;
-import io.trivet.system.cluster.NodeUnderTest;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.fixture.Waits;
 import io.trivet.local.TlsMode;
+import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.cluster.ClockOffset;
 import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.cluster.PatchedLauncher;
-import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.load.BulkKeys;
 import io.trivet.system.support.TimedWait;
+import io.trivet.system.upgrade.UnretriedCalls;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,18 +28,24 @@ class ImpairedWorkerIT {
     private static final int PARTITIONS = 3;
     private static final int EXPIRING_KEYS = 30;
     private static final int CONSUL_PORT_OFFSET = 500;
-private static final int TWO_HOURS = 7_200;
+    private static final int TWO_HOURS = 7_200;
 
     private ClusterFixture fixture;
     private LocalTestCluster cluster;
-private UnretriedCalls calls;
+    private UnretriedCalls calls;
 
     @BeforeEach
     void open() throws IOException {
         cluster = new LocalTestCluster(1, 3, PatchedLauncher.command(List.of(ClockOffset.PATCH)), true, TlsMode.OFF);
         fixture = new ClusterFixture(cluster, Path.of("target", "impaired-logs"));
-calls = new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN);
-        LocalCliDriver.addSettings(cluster.data(), JsonObject.of("c1", JsonObject.of("PARTITIONS", PARTITIONS), "w1", JsonObject.of("CONSUL_PORT", consul().port())));
+        calls = new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN);
+        LocalCliDriver.addSettings(
+                cluster.data(),
+                JsonObject.of(
+                        "c1",
+                        JsonObject.of("PARTITIONS", PARTITIONS),
+                        "w1",
+                        JsonObject.of("CONSUL_PORT", consul().port())));
     }
 
     @AfterEach
@@ -68,15 +70,19 @@ calls = new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN);
     private void survivesAWrongClock() {
         awaitW1("", 1);
         sendToExpiringKeys(HttpMethod.PUT, "?ttl=1h", 201);
-String session = calls.expect(200, consul(), "PUT /v1/session/create {'TTL':'600s'}").json().getString("ID");
-calls.expect(200, consul(), "PUT /v1/kv/leader?acquire=" + session);
+        String session = calls.expect(200, consul(), "PUT /v1/session/create {'TTL':'600s'}")
+                .json()
+                .getString("ID");
+        calls.expect(200, consul(), "PUT /v1/kv/leader?acquire=" + session);
 
         cluster.clocks().orElseThrow().accept("w1", TWO_HOURS);
         assertTrue(calls.expect(200, consul(), "GET /v1/kv/leader").text().contains(session));
-sendToExpiringKeys(HttpMethod.GET, "", 200);
+        sendToExpiringKeys(HttpMethod.GET, "", 200);
         awaitW1("its clock is wrong", 0);
         calls.expect(503, cluster.node("w1"), "GET /health/ready");
-        assertTrue(calls.expect(200, cluster.node("w1"), "GET /v1/diagnosis").text().contains("w1 avoids leading"));
+        assertTrue(calls.expect(200, cluster.node("w1"), "GET /v1/diagnosis")
+                .text()
+                .contains("w1 avoids leading"));
 
         cluster.killDirectly("w3");
         sendToExpiringKeys(HttpMethod.PUT, "?ttl=1h", 200);
@@ -116,6 +122,6 @@ sendToExpiringKeys(HttpMethod.GET, "", 200);
     private void sendToExpiringKeys(HttpMethod method, String query, int status) {
         for (int i = 0; i < EXPIRING_KEYS; i++) {
             calls.expect(status, cluster.node("w1"), method + " /v1/kv/expiring" + i + query);
-}
-}
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package io.trivet.http.backend;
 
-import io.trivet.scheduler.NodeClock;
 import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.listing.KeyListing;
@@ -8,8 +7,8 @@ import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.scheduler.NodeClock;
 import io.vertx.core.Future;
-import java.util.function.LongSupplier;
 
 /**
  * The services that the HTTP endpoints need. They are called on the request's event loop and must complete their

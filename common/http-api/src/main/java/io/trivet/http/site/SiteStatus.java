@@ -29,8 +29,7 @@ public final class SiteStatus {
         return records.offer().map(SiteRecords.Stored::value).compose(offer -> {
             Future<SiteReport> stored =
                     offer.equals(SiteOffer.NONE) ? Future.succeededFuture(SiteReport.NONE) : records.report();
-            return stored.map(
-                    report -> toJson(offer, report, backend.clock().millis()));
+            return stored.map(report -> toJson(offer, report, backend.clock().millis()));
         });
     }
 

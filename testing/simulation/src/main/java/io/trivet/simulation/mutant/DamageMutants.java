@@ -32,8 +32,11 @@ final class DamageMutants {
                     "D3: a leader fills a new replica without checking its own rows",
                     Scenario.DAMAGE_WITH_REPLACED_VOTER,
                     in("JoiningReplicaSync").replace("if (others.isEmpty())", "if (true)")),
-            Mutant.of("D3: a replica change keeps an older one of the rows in doubt", Scenario.TWO_ROWS_IN_DOUBT, in("KeyRepair").replace("check.newestRow().orElse(stored)", "stored")),
-Mutant.of(
+            Mutant.of(
+                    "D3: a replica change keeps an older one of the rows in doubt",
+                    Scenario.TWO_ROWS_IN_DOUBT,
+                    in("KeyRepair").replace("check.newestRow().orElse(stored)", "stored")),
+            Mutant.of(
                     "D3: a replica change leaves a row in doubt",
                     Scenario.DAMAGE_WITH_REPLACED_VOTER,
                     in("KeyRepair").replace("proposer.config().isJoint()", "false")));

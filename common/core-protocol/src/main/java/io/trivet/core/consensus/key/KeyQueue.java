@@ -281,7 +281,7 @@ public final class KeyQueue {
         });
     }
 
-    /** Chooses a row of an earlier ballot that a replica stores now, as a new leader does. Call this only from a task. */
+    /** Chooses a newer row that a replica stores now, as a new leader does. Call this only from a task. */
     public Future<Void> adopt(Row newer) {
         return propose(newer.withBallot(leadership.ballot()), "restamp");
     }

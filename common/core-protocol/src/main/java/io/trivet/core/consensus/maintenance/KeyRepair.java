@@ -129,9 +129,10 @@ final class KeyRepair {
     private Future<Void> overwriteIfOrphan(KeyQueue queue, Row stored) {
         return cache.watermark()
                 .map(watermark -> new OrphanCheck(proposer, queue, watermark))
-                .compose(check -> check.run(worker, stored).compose(finding -> proposer.hasEnded()
-                        ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED)
-                        : actOn(finding, queue, check.newestRow().orElse(stored))));
+                .compose(check -> check.run(worker, stored)
+                        .compose(finding -> proposer.hasEnded()
+                                ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED)
+                                : actOn(finding, queue, check.newestRow().orElse(stored))));
     }
 
     private Future<Void> actOn(OrphanCheck.Finding finding, KeyQueue queue, Row newest) {

@@ -1,8 +1,5 @@
 package io.trivet.core.consensus.maintenance;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Comparator;
 import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.KeyQueue;
@@ -13,6 +10,9 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,7 +58,9 @@ final class OrphanCheck {
         }
         ReplicaRequest read = proposer.readRequest(queue.key());
         // A replica change does not ask again, so it gives a busy voter more time.
-        long timeoutMillis = proposer.config().isJoint() ? proposer.env().prepareTimeoutMillis() : proposer.env().probeTimeoutMillis();
+        long timeoutMillis = proposer.config().isJoint()
+                ? proposer.env().prepareTimeoutMillis()
+                : proposer.env().probeTimeoutMillis();
         return RetryingRequest.send(proposer, others, read, timeoutMillis, (voter, response) -> {
                     count(voter, ((ReplicaResponse.Rows) response).first());
                     return finding() != Finding.IN_DOUBT;
