@@ -80,12 +80,12 @@ public final class ServerStartup {
         }
     }
 
-    /** A node must rejoin the cluster after a pause, which is impossible with the launcher's clustered Vert.x. */
+    /** The cluster of another launcher would lack TLS and the limits of the cluster ports. */
     private static void rejectClusteredVertx(Vertx vertx) {
         if (vertx.isClustered()) {
             throw new InvalidSettingsException(
-                    List.of("The option -cluster is not supported, because Trivet joins the cluster itself. To fix"
-                            + " this, leave -cluster out and set SEED_NODES, CLUSTER_HOST and CLUSTER_PORT."));
+                    List.of("This Vert.x is already clustered, but Trivet starts Hazelcast itself. Use deploy/vertx, or"
+                            + " leave -cluster out and set SEED_NODES, CLUSTER_HOST and CLUSTER_PORT."));
         }
     }
 }

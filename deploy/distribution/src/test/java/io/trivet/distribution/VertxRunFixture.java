@@ -52,7 +52,7 @@ abstract class VertxRunFixture {
         Path file = Files.writeString(directory.resolve(settings.getString("NAME") + ".json"), settings.encode());
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m", "-Dvertx.hazelcast.config=classpath:alone.xml"));
+        words.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m"));
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.trivet.distribution.VertxCli"));
         words.addAll(List.of("run", verticle, "-conf", file.toString()));
         words.addAll(List.of(options));

@@ -55,16 +55,12 @@ class VertxRunIT extends VertxRunFixture {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + cluster.httpPort(1) + path));
     }
 
-    /** After a pause, a node could not rejoin a cluster that the launcher has created. */
     @Test
-    void rejectsTheClusterOption() throws Exception {
-        startBoth("-cluster", "-cluster-host", "127.0.0.1");
-        for (Process process : processes) {
-            assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "exits instead of running");
-            assertEquals(15, process.exitValue(), "a supervisor must see the failure");
-        }
-        assertTrue(log("c1").contains("leave -cluster out"), log("c1"));
-        assertTrue(log("w1").contains("leave -cluster out"), log("w1"));
+    void acceptsTheClusterOptionsOfVertx() throws Exception {
+        startBoth("-cluster", "-cluster-host", "localhost", "--cluster-port=0");
+
+        awaitReady(1);
+        assertTrue(log("w1").contains("CLUSTER_HOST=localhost"), log("w1"));
     }
 
     @Test
