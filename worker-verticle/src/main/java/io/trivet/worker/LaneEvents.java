@@ -161,7 +161,7 @@ final class LaneEvents implements ConsensusListener {
         damageHandler.accept(partition);
         LOG.error(
                 "The database of this worker has lost a write to the key {}, so this worker stops leading partition {}."
-                        + " The other replicas have that write, and restore it. Check the disk, and refill this worker.",
+                        + " The other replicas restore that write. Check the disk, and refill this worker.",
                 quote(key),
                 partition);
     }

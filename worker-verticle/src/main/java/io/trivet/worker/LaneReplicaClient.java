@@ -70,6 +70,11 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     @Override
+    public boolean isSlow(int worker) {
+        return directory.isSlow(worker);
+    }
+
+    @Override
     public RoundTrips roundTrips() {
         return directory.roundTrips();
     }

@@ -6,6 +6,7 @@ import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeList;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,10 @@ final class LeaderlessPartitions {
      */
     List<Integer> dueFor(int self, ClusterMap map, Set<Integer> led, long now) {
         Set<Integer> withLeader = new HashSet<>(led);
-        nodes.liveNodes()
+        // A slow worker may be too slow to hand over its partitions.
+        nodes.liveNodes().stream()
+                .filter(node -> nodes.isSlow(self)
+                        || node.heartbeat().node().number().stream().noneMatch(nodes::isSlow))
                 .forEach(node -> withLeader.addAll(
                         node.heartbeat().partitions().leaderBallots().keySet()));
 
@@ -72,6 +76,8 @@ final class LeaderlessPartitions {
 
     private long candidatesBefore(ClusterMap map, int partition, int self) {
         return map.leaderCandidates(partition)
+                .boxed()
+                .sorted(Comparator.comparing(nodes::isSlow))
                 .takeWhile(worker -> worker != self)
                 .filter(nodes::canLead)
                 .count();

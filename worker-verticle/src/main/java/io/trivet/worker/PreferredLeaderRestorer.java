@@ -89,6 +89,7 @@ final class PreferredLeaderRestorer {
 
     private boolean isFit(int worker, int partition, long now) {
         return isStablyHealthy(worker, now)
+                && !nodes.isSlow(worker)
                 && nodes.liveWorker(worker)
                         .filter(node -> !node.impairments().affect(partition))
                         .isPresent();

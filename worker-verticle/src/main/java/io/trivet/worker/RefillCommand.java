@@ -58,8 +58,8 @@ public final class RefillCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 100;
 
     /**
-     * Hazelcast can lose the subscription of a process that joins while a killed worker is evicted. The process then
-     * subscribes again, 10 s later than {@code EVICT_AFTER}. So this command waits this much longer than that setting.
+     * Hazelcast may have to evict the killed worker first, and then merge with this process. So this command waits this
+     * much longer than {@code EVICT_AFTER}.
      */
     private static final long HEAR_ALL_MILLIS = 20_000;
 

@@ -57,7 +57,7 @@ public record WorkerExit(ProcessExit process) {
     void joinFailed(Throwable cause) {
         boolean retryable = cause instanceof JoinFailedException failure && !failure.isPermanent();
         process.exit(
-                retryable ? ClusterConnection.REJOIN_FAILED_EXIT_CODE : ProcessExit.NEEDS_OPERATOR, messageOf(cause));
+                retryable ? ClusterConnection.JOIN_FAILED_EXIT_CODE : ProcessExit.NEEDS_OPERATOR, messageOf(cause));
     }
 
     void storeFailed(StoreException failure) {

@@ -2,6 +2,7 @@ package io.trivet.worker;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.Heartbeat.StoreReport;
@@ -96,14 +97,14 @@ final class WorkerState {
         leaving = value;
     }
 
-    PartitionReport leadershipReport(Impairments impairments) {
+    PartitionReport leadershipReport(Impairments impairments, WorkerSet foundSlow) {
         Map<Integer, Ballot> leaderships = new TreeMap<>();
         Map<Integer, Integer> synced = new TreeMap<>();
         laneStatuses.forEach(status -> {
             leaderships.putAll(status.leaderships());
             synced.putAll(status.syncedEpochs());
         });
-        return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys(), impairments);
+        return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys(), impairments, foundSlow);
     }
 
     // The methods below are safe to call from any thread.

@@ -50,6 +50,28 @@ final class LeaderlessPartitionsTest {
     }
 
     @Test
+    void takesThePartitionsOfASlowLeader() {
+        MembershipSamples.markSlow(here.nodeList(), 0);
+        hear(zero, 0, 0);
+        hear(two, 2, 1, 2, 3, 4, 5);
+        due();
+        network.advance(1_500);
+        assertEquals(List.of(0), due());
+    }
+
+    @Test
+    void aSlowWorkerClaimsOnlyAfterAllOthersHaveFailedTo() {
+        MembershipSamples.markSlow(here.nodeList(), 1);
+        hearBoth();
+        due();
+        network.advance(1_500);
+        assertEquals(List.of(), due());
+        network.advance(60_000);
+        hearBoth();
+        assertEquals(6, due().size());
+    }
+
+    @Test
     void skipsPartitionsWithALeader() {
         hear(zero, 0, 1);
         hear(two, 2);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
@@ -37,7 +38,7 @@ final class PreferredLeaderRestorerTest {
                 sample.cluster(),
                 Optional.of(MembershipSamples.lineage(0, incarnation, 0)),
                 mapVersion,
-                new Heartbeat.PartitionReport(Map.of(), Map.of(), 0, 0, ofZero),
+                new Heartbeat.PartitionReport(Map.of(), Map.of(), 0, 0, ofZero, WorkerSet.empty()),
                 sample.store(),
                 0,
                 0);
@@ -69,23 +70,23 @@ final class PreferredLeaderRestorerTest {
     @Test
     void anImpairedWorkerGivesAwayTheAffectedPartitions() {
         pass(2_000, 1);
-        own = new Impairments(false, Set.of(4));
+        own = new Impairments(false, false, Set.of(4));
         assertEquals(List.of(4), due(Set.of(1, 4)));
-        own = new Impairments(true, Set.of());
+        own = new Impairments(true, false, Set.of());
         assertEquals(List.of(1, 4), due(Set.of(1, 4)));
     }
 
     @Test
     void anImpairedWorkerGetsNoAffectedPartition() {
-        ofZero = new Impairments(false, Set.of(0));
+        ofZero = new Impairments(false, false, Set.of(0));
         pass(2_000, 1);
         assertEquals(List.of(3), due(Set.of(0, 3)));
     }
 
     @Test
     void anImpairedWorkerKeepsLeadingIfTheOthersAreImpairedOrDown() {
-        own = new Impairments(true, Set.of());
-        ofZero = new Impairments(false, Set.of(1));
+        own = new Impairments(true, false, Set.of());
+        ofZero = new Impairments(false, false, Set.of(1));
         pass(2_000, 1);
         assertEquals(List.of(4), due(Set.of(1, 4)));
         network.advance(2_001);

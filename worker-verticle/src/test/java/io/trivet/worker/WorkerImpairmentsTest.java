@@ -14,13 +14,14 @@ import org.junit.jupiter.api.Test;
 
 final class WorkerImpairmentsTest {
     private long now;
-    private final WorkerImpairments impairments = new WorkerImpairments(new NodeClock(() -> now, () -> now), () -> now);
+    private final WorkerImpairments impairments =
+            new WorkerImpairments(new NodeClock(() -> now, () -> now), () -> false, () -> now);
 
     @Test
     void damageImpairsOnePartitionForSomeTime() {
         impairments.onDamaged(7);
         now += WorkerImpairments.DAMAGE_MILLIS - 1;
-        assertEquals(new Impairments(false, Set.of(7)), impairments.current());
+        assertEquals(new Impairments(false, false, Set.of(7)), impairments.current());
         now++;
         assertEquals(Impairments.NONE, impairments.current());
     }

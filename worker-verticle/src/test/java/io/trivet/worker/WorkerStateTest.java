@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Status;
@@ -109,8 +110,9 @@ final class WorkerStateTest {
         workerState.updateLane(1, healthy(3));
         workerState.updateLane(1, healthy(1));
         assertEquals(
-                new PartitionReport(Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10, Impairments.NONE),
-                workerState.leadershipReport(Impairments.NONE));
+                new PartitionReport(
+                        Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10, Impairments.NONE, WorkerSet.empty()),
+                workerState.leadershipReport(Impairments.NONE, WorkerSet.empty()));
         assertEquals(Set.of(0, 1), workerState.ledPartitions());
     }
 

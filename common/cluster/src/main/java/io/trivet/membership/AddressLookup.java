@@ -18,6 +18,11 @@ public interface AddressLookup {
     /** The main endpoint of a node that reports the highest map version. */
     Optional<String> newestMapAddress();
 
+    /** Whether the worker is so much slower than the others that it should not lead. */
+    default boolean isSlow(int worker) {
+        return false;
+    }
+
     default RoundTrips roundTrips() {
         return RoundTrips.NONE;
     }

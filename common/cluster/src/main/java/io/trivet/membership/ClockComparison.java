@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's system clock with those of the workers that hold replicas, and tells the {@link NodeClock} the
+ * Compares this node's system clock with those of the workers that hold replicas. It tells the {@link NodeClock} the
  * time on which a majority of them agrees. Without such a majority, it changes nothing.
  *
  * <p>Each reading is kept as an <em>origin</em>: its time minus this node's monotonic time. Origins do not age, so

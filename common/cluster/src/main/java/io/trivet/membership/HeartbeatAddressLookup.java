@@ -21,6 +21,11 @@ public final class HeartbeatAddressLookup implements AddressLookup {
     }
 
     @Override
+    public boolean isSlow(int worker) {
+        return nodeList.isSlow(worker);
+    }
+
+    @Override
     public RoundTrips roundTrips() {
         return nodeList.roundTrips();
     }

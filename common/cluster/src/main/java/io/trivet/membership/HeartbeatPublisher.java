@@ -12,9 +12,7 @@ import java.util.function.Supplier;
 /**
  * Publishes this node's heartbeat twice a second, and also sends it directly to every live node.
  *
- * <p>Publishing alone is not enough. Hazelcast can lose the subscription of a node that joins while another node
- * leaves. That node would receive no heartbeats for half a minute and consider all others down. Its own heartbeats
- * still arrive, so the others can address it directly.
+ * <p>Publishing alone is not enough, because only a message to one node can take a relay.
  */
 final class HeartbeatPublisher {
     private static final long INTERVAL_MILLIS = 500;

@@ -1,7 +1,10 @@
 package io.trivet.membership;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.RoundTrips;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.cluster.SessionId;
 import io.trivet.transport.message.Heartbeat;
 import java.util.ArrayList;
@@ -13,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -31,20 +36,23 @@ public final class NodeList {
 
     private final LongSupplier clock;
     private final long silentAfterMillis;
-    private final Listener listener;
+    private final Consumer<NodeInfo> onNodeLeft;
     private final Map<String, NodeInfo> byProcess = new TreeMap<>();
     private volatile Snapshot snapshot = new Snapshot(List.of());
     private volatile RoundTrips roundTrips = RoundTrips.NONE;
+    private volatile WorkerSet foundSlow = WorkerSet.empty();
+    private volatile WorkerSet slow = WorkerSet.empty();
     private long nextExpiryCheck = Long.MIN_VALUE;
 
     /**
      * @param clock a monotonic, thread-safe clock in milliseconds
      * @param silentAfterMillis a node without a heartbeat for this long is silent; all other nodes are live
+     * @param onNodeLeft gets each node whose session has ended, so that requests to it will not be answered
      */
-    public NodeList(LongSupplier clock, long silentAfterMillis, Listener listener) {
+    public NodeList(LongSupplier clock, long silentAfterMillis, Consumer<NodeInfo> onNodeLeft) {
         this.clock = clock;
         this.silentAfterMillis = silentAfterMillis;
-        this.listener = listener;
+        this.onNodeLeft = onNodeLeft;
     }
 
     // ---------------------------------------------------------------- queries, on any thread
@@ -86,6 +94,26 @@ public final class NodeList {
                 .isPresent();
     }
 
+    /** A worker is awaited until it starts again or is removed, and any other node until it expires. */
+    boolean mayReturn(String session, Optional<ClusterMap> map) {
+        IntPredicate isMember = number -> map.flatMap(known -> known.worker(number))
+                .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
+                .isPresent();
+        return snapshot.bySession(session)
+                .filter(node -> node.heartbeat().node().number().stream().allMatch(isMember))
+                .isPresent();
+    }
+
+    /** Whether most other workers find this worker much slower than the rest. */
+    public boolean isSlow(int worker) {
+        return slow.contains(worker);
+    }
+
+    /** Returns the workers that this node finds slow, for its heartbeat. */
+    public WorkerSet foundSlow() {
+        return foundSlow;
+    }
+
     public boolean isSilent(NodeInfo node) {
         return heartbeatAgeMillis(node) > silentAfterMillis;
     }
@@ -95,6 +123,11 @@ public final class NodeList {
     }
 
     // ---------------------------------------------------------------- updates, on one event loop
+
+    void setSlowWorkers(WorkerSet byThisNode, WorkerSet byMajority) {
+        foundSlow = byThisNode;
+        slow = byMajority;
+    }
 
     void setRoundTrips(RoundTrips measured) {
         roundTrips = measured;
@@ -113,7 +146,7 @@ public final class NodeList {
             snapshot = snapshot.with(updated);
         } else {
             nextExpiryCheck = now + EXPIRY_CHECK_MILLIS;
-            dropOthers(session, this::isExpired);
+            dropOthers(session, node -> isExpired(node) || hasRestarted(node));
             record(session, known, heartbeat, now);
         }
     }
@@ -135,7 +168,7 @@ public final class NodeList {
             byProcess.put(session.process(), known.get().withHeartbeat(heartbeat, now));
         } else if (session.compareTo(last.get()) > 0) {
             add(session, new NodeInfo(heartbeat, now, now));
-            listener.onNodeLeft(known.get());
+            onNodeLeft.accept(known.get());
         }
         // A late heartbeat of an older session matches no branch and is ignored.
         snapshot = new Snapshot(byProcess.values());
@@ -147,7 +180,7 @@ public final class NodeList {
             NodeInfo silent = node.withLastSeen(clock.getAsLong() - silentAfterMillis - 1);
             byProcess.put(SessionId.parse(session).process(), silent);
             snapshot = new Snapshot(byProcess.values());
-            listener.onNodeLeft(silent);
+            onNodeLeft.accept(silent);
         });
     }
 
@@ -155,7 +188,6 @@ public final class NodeList {
         dropOthers(session, former -> isSupersededBy(former, node));
         if (byProcess.size() < MAX_NODES || byProcess.containsKey(session.process())) {
             byProcess.put(session.process(), node);
-            listener.onNodeJoined(node);
         }
     }
 
@@ -169,7 +201,7 @@ public final class NodeList {
                 .toList();
         for (NodeInfo node : dropped) {
             byProcess.remove(SessionId.parse(node.session()).process());
-            listener.onNodeLeft(node);
+            onNodeLeft.accept(node);
         }
     }
 
@@ -177,6 +209,11 @@ public final class NodeList {
     private boolean isExpired(NodeInfo node) {
         return heartbeatAgeMillis(node) > FORGET_AFTER_MILLIS
                 && node.heartbeat().node().number().isEmpty();
+    }
+
+    /** After a freeze, this node can read the last heartbeats of a process later than those of its successor. */
+    private boolean hasRestarted(NodeInfo node) {
+        return isSilent(node) && liveNodes().stream().anyMatch(live -> isEarlierStart(node, live));
     }
 
     /** A newcomer replaces an earlier start of the same database, and a silent node with the same name. */
@@ -192,15 +229,6 @@ public final class NodeList {
                 && after.isPresent()
                 && before.get().identity().equals(after.get().identity())
                 && before.get().incarnation() < after.get().incarnation();
-    }
-
-    /** Receives changes on the event loop that updates the list. */
-    public interface Listener {
-        /** The first heartbeat of a session has arrived. */
-        void onNodeJoined(NodeInfo node);
-
-        /** The node's session has ended, so requests to it will not be answered. */
-        void onNodeLeft(NodeInfo node);
     }
 
     /** An immutable view of all known nodes, including silent ones. */

@@ -68,10 +68,10 @@ final class ClockComparisonTest {
     @Test
     void aNodeThatStartsWithAWrongClockUsesTheTimeOfTheMajority() {
         errors[0] = MINUTE;
-assertEquals(0, clock.agreedMillis());
-start();
-assertClock(0, true);
-assertEquals(clock.millis(), clock.agreedMillis());
+        assertEquals(0, clock.agreedMillis());
+        start();
+        assertClock(0, true);
+        assertEquals(clock.millis(), clock.agreedMillis());
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A test node with real RPC endpoints and a real node list. */
-public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
+public final class InMemoryNode implements ClusterTransport {
     private static final long SILENT_AFTER_MILLIS = 2_000;
     private static final long HEARTBEAT_INTERVAL_MILLIS = 500;
 
@@ -35,7 +35,7 @@ public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
         this.network = network;
         this.name = name;
         this.scheduler = new SimScheduler(network.virtualTime(), clock, SimWallClock.exact());
-        this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this);
+        this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this::onNodeLeft);
         endpoints.onSessionStarted(name, session());
     }
 
@@ -101,9 +101,5 @@ public final class InMemoryNode implements ClusterTransport, NodeList.Listener {
         published.add(body);
     }
 
-    @Override
-    public void onNodeJoined(NodeInfo node) {}
-
-    @Override
-    public void onNodeLeft(NodeInfo node) {}
+    private void onNodeLeft(NodeInfo node) {}
 }

@@ -40,6 +40,10 @@ public final class MembershipSamples {
     }
 
     /** Workers 0, 1 and 2 hold every partition. The preferred leader of partition p is p modulo 3. */
+    public static void markSlow(NodeList nodes, int worker) {
+        nodes.setSlowWorkers(WorkerSet.empty(), WorkerSet.of(worker));
+    }
+
     public static ClusterMap map(int partitions) {
         return map(CLUSTER, partitions);
     }
@@ -78,7 +82,7 @@ public final class MembershipSamples {
                 mapVersion > 0 ? Optional.of(new Heartbeat.Cluster(CLUSTER, 1)) : Optional.empty(),
                 Optional.of(lineage(number, 1, 0)),
                 mapVersion,
-                new PartitionReport(leads, Map.of(), 0, 0, Impairments.NONE),
+                new PartitionReport(leads, Map.of(), 0, 0, Impairments.NONE, WorkerSet.empty()),
                 StoreReport.NONE,
                 0,
                 0);

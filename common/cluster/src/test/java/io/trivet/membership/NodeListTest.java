@@ -1,9 +1,11 @@
 package io.trivet.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.Node;
@@ -15,9 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-final class NodeListTest implements NodeList.Listener {
+final class NodeListTest {
     private static final String A1 = "aaaaaaaaaaaa-1";
     private static final String A2 = "aaaaaaaaaaaa-2";
     private static final String A10 = "aaaaaaaaaaaa-10";
@@ -27,15 +30,9 @@ final class NodeListTest implements NodeList.Listener {
 
     private long now = 1_000_000;
     private final List<String> events = new ArrayList<>();
-    private final NodeList nodeList = new NodeList(() -> now, 2_000, this);
+    private final NodeList nodeList = new NodeList(() -> now, 2_000, this::onNodeLeft);
 
-    @Override
-    public void onNodeJoined(NodeInfo node) {
-        events.add("+" + node.session());
-    }
-
-    @Override
-    public void onNodeLeft(NodeInfo node) {
+    private void onNodeLeft(NodeInfo node) {
         events.add("-" + node.session());
     }
 
@@ -46,6 +43,31 @@ final class NodeListTest implements NodeList.Listener {
 
     private static Heartbeat worker(String name, String session, int number) {
         return worker(name, session, number, Optional.empty());
+    }
+
+    @Test
+    void aLateHeartbeatDoesNotKeepAnEarlierProcessListed() {
+        Heartbeat restarted = worker("w1", B1, 1, Optional.of(MembershipSamples.lineage(1, 2, 0)));
+        nodeList.onHeartbeat(restarted);
+        nodeList.onHeartbeat(worker("w1", A1, 1, Optional.of(MembershipSamples.lineage(1, 1, 0))));
+        for (int i = 0; i < 3; i++) {
+            now += 1_000;
+            nodeList.onHeartbeat(restarted);
+        }
+
+        assertEquals(Optional.empty(), nodeList.snapshot().bySession(A1));
+    }
+
+    @Test
+    void onlyTheLastSessionOfAWorkerInTheMapMayReturn() {
+        ClusterMap map = MembershipSamples.map(1);
+        nodeList.onHeartbeat(worker("w1", A1, 1));
+        now += TimeUnit.DAYS.toMillis(1);
+        assertTrue(nodeList.mayReturn(A1, Optional.of(map)));
+
+        nodeList.onHeartbeat(worker("w1", B1, 9));
+        assertFalse(nodeList.mayReturn(A1, Optional.of(map)), "replaced");
+        assertFalse(nodeList.mayReturn(B1, Optional.of(map)), "not in the map");
     }
 
     private static Heartbeat controller(String name, String session) {
@@ -90,7 +112,7 @@ final class NodeListTest implements NodeList.Listener {
         assertTrue(nodeList.snapshot().worker(3).isPresent(), "silent, but not forgotten");
         nodeList.onHeartbeat(worker("w3", A1, 3));
         assertTrue(nodeList.liveWorker(3).isPresent());
-        assertEquals(List.of("+" + A1), events);
+        assertEquals(List.of(), events);
     }
 
     @Test
@@ -104,14 +126,14 @@ final class NodeListTest implements NodeList.Listener {
         assertTrue(nodeList.snapshot().worker(3).isPresent(), "still listed");
         nodeList.onHeartbeat(worker("w3", A1, 3));
         assertTrue(nodeList.liveWorker(3).isPresent());
-        assertEquals(List.of("+" + A1, "-" + A1), events);
+        assertEquals(List.of("-" + A1), events);
     }
 
     @Test
     void aNewSessionReplacesTheOldOne() {
         nodeList.onHeartbeat(worker("w3", A2, 3));
         nodeList.onHeartbeat(worker("w3", A10, 3));
-        assertEquals(List.of("+" + A2, "+" + A10, "-" + A2), events);
+        assertEquals(List.of("-" + A2), events);
         assertEquals(A10, nodeList.liveWorker(3).orElseThrow().session());
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
@@ -120,7 +142,7 @@ final class NodeListTest implements NodeList.Listener {
     void ignoresALateHeartbeatOfAnOldSession() {
         nodeList.onHeartbeat(worker("w3", A2, 3));
         nodeList.onHeartbeat(worker("w3", A1, 3));
-        assertEquals(List.of("+" + A2), events);
+        assertEquals(List.of(), events);
         assertEquals(A2, nodeList.liveWorker(3).orElseThrow().session());
     }
 
@@ -129,7 +151,7 @@ final class NodeListTest implements NodeList.Listener {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         now += 2_001;
         nodeList.onHeartbeat(worker("w3", B1, 3));
-        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), events);
+        assertEquals(List.of("-" + A1), events);
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
@@ -137,7 +159,7 @@ final class NodeListTest implements NodeList.Listener {
     void theLaterStartOfADatabaseReplacesTheEarlierOneAtOnce() {
         nodeList.onHeartbeat(worker("w3", B1, 3, lineage(4)));
         nodeList.onHeartbeat(worker("w3", A1, 3, lineage(5)));
-        assertEquals(List.of("+" + B1, "-" + B1, "+" + A1), events);
+        assertEquals(List.of("-" + B1), events);
         nodeList.onHeartbeat(worker("w3", B1, 3, lineage(4)));
         assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session(), "the later start still wins");
     }
@@ -146,7 +168,7 @@ final class NodeListTest implements NodeList.Listener {
     void twoLiveNodesCanShareAName() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         nodeList.onHeartbeat(worker("w3", B1, 4));
-        assertEquals(List.of("+" + A1, "+" + B1), events);
+        assertEquals(List.of(), events);
         assertEquals(A1, nodeList.liveWorker(3).orElseThrow().session());
         assertEquals(B1, nodeList.liveWorker(4).orElseThrow().session());
     }
@@ -156,7 +178,7 @@ final class NodeListTest implements NodeList.Listener {
         nodeList.onHeartbeat(controller("c1", A1));
         now += 600_001;
         nodeList.onHeartbeat(worker("w4", B1, 4));
-        assertEquals(List.of("+" + A1, "-" + A1, "+" + B1), events);
+        assertEquals(List.of("-" + A1), events);
     }
 
     /** Workers that shut down later need to know whether this one left on purpose. */
@@ -174,7 +196,7 @@ final class NodeListTest implements NodeList.Listener {
         nodeList.onHeartbeat(worker("w4", B1, 4));
         now += 600_001;
         nodeList.onHeartbeat(worker("w4", B1, 4));
-        assertEquals(List.of("+" + A1, "+" + B1, "-" + A1), events);
+        assertEquals(List.of("-" + A1), events);
         assertEquals(1, nodeList.snapshot().nodes().size());
     }
 
@@ -187,7 +209,7 @@ final class NodeListTest implements NodeList.Listener {
         now += 2_001;
         events.clear();
         nodeList.onHeartbeat(worker("w4", D1, 4));
-        assertEquals(List.of("-" + B1, "+" + D1), events);
+        assertEquals(List.of("-" + B1), events);
     }
 
     @Test

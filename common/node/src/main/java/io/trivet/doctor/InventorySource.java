@@ -29,6 +29,7 @@ public final class InventorySource {
     static final String BUFFERS = "store.buffers.bytes";
     static final String DATA_SIZE = "store.size.bytes";
     static final String ALLOW_DATA_LOSS = "POSTGRES_ALLOW_DATA_LOSS";
+    static final String SPLIT = "cluster.hazelcast.split.seconds";
     /** TOKEN is left out, because each container makes up its own. */
     private static final Set<String> SHARED_SETTINGS = Set.of(
             "EVICT_AFTER",
@@ -71,7 +72,7 @@ public final class InventorySource {
     /** @param withTokens false for another node, which has the same tokens; there may be thousands */
     NodeInventory take(long uptimeMillis, boolean withTokens) {
         List<Reading> readings = Stream.of(
-                        CERTIFICATE, TOKEN, BACKUP, DISK_FREE, DISK_SIZE, CRASHES, BUFFERS, DATA_SIZE)
+                        CERTIFICATE, TOKEN, BACKUP, DISK_FREE, DISK_SIZE, CRASHES, BUFFERS, DATA_SIZE, SPLIT)
                 .filter(name -> withTokens || !name.equals(TOKEN))
                 .flatMap(name -> metrics.findGauges(name).stream()
                         .filter(gauge -> !Double.isNaN(gauge.value()))

@@ -30,6 +30,9 @@ record NetworkChecks(Examination found) {
     /** Two clocks that are this far off in opposite directions use up the margin of a lock with the default lease. */
     private static final long CLOCK_PROBLEM_MILLIS = 1_500;
 
+    /** After a fault, Hazelcast merges its parts within about half of this time. */
+    private static final long LASTING_SPLIT_SECONDS = 60;
+
     private static final String ALONE = "No other node has answered.";
     private static final String CHECK_PORTS =
             "Check the network and the firewalls. Each node must reach CLUSTER_PORT and BUS_PORT of every other node.";
@@ -67,6 +70,7 @@ record NetworkChecks(Examination found) {
                         "Every read and write waits for a round trip between replicas.",
                         "Check whether these nodes are overloaded."
                                 + " Regions need their own ZONE, and may be up to 400 ms apart.")));
+        lastingSplit().ifPresent(findings::add);
         LongSummaryStatistics micros =
                 all.stream().mapToLong(NetworkChecks::micros).summaryStatistics();
         return CheckResult.of(
@@ -74,6 +78,19 @@ record NetworkChecks(Examination found) {
                 "%d nodes reach each other directly. Round trips take %s to %s."
                         .formatted(found.facts().size(), millis(micros.getMin()), millis(micros.getMax())),
                 findings);
+    }
+
+    private Optional<Finding> lastingSplit() {
+        List<String> split = found.inventories().keySet().stream()
+                .filter(node -> found.reading(node, InventorySource.SPLIT) >= LASTING_SPLIT_SECONDS)
+                .toList();
+        return split.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        WARNING,
+                        "For over a minute, Hazelcast on " + list(split) + " has not listed all nodes that are up.",
+                        "Clients notice nothing, but a node that starts may not find all others.",
+                        CHECK_PORTS));
     }
 
     private boolean isSlow(Direction direction) {

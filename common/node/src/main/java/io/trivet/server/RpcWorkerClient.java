@@ -39,6 +39,11 @@ final class RpcWorkerClient implements WorkerClient {
     }
 
     @Override
+    public boolean isSlow(int worker) {
+        return directory.isSlow(worker);
+    }
+
+    @Override
     public RoundTrips roundTrips() {
         return directory.roundTrips();
     }

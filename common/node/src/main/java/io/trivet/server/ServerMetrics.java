@@ -94,8 +94,7 @@ public final class ServerMetrics {
     private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
         connection.withCertificates(certificates -> certificates.registerMetrics(metrics));
         ClusterConnection.Counters counters = connection.counters();
-        metrics.functionCounter(
-                "cluster.joins", "Times that this node has joined the cluster", counters.sessions()::sum);
+        metrics.functionCounter("cluster.joins", "Times that this node has joined the cluster", counters.joins()::sum);
         metrics.functionCounter("cluster.messages.sent", "Messages sent to other nodes", counters.sent()::sum);
         metrics.functionCounter(
                 "cluster.messages.received", "Messages received from other nodes", counters.received()::sum);
@@ -107,6 +106,10 @@ public final class ServerMetrics {
                 "cluster.hazelcast.members",
                 "Nodes that Hazelcast counts; 0 while this node is joining",
                 connection::memberCount);
+        metrics.gauge(
+                "cluster.hazelcast.split.seconds",
+                "Time for which this node has been reaching a node that Hazelcast does not count",
+                () -> connection.splitMillis() / 1_000.0);
         metrics.gauge(
                 "cluster.reachable.nodes",
                 "Nodes with a recent heartbeat, including this node",

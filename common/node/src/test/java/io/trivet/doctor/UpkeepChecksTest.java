@@ -53,6 +53,17 @@ final class UpkeepChecksTest {
         }
     }
 
+    @Test
+    void onlyALastingSplitOfHazelcastIsReported() {
+        w1.gauge(InventorySource.SPLIT, 59);
+        w2.gauge(InventorySource.SPLIT, 60);
+
+        assertReports(
+                "network",
+                "PROBLEM Requests get no answer from w1 to w2, w2 to w1.",
+                "WARNING For over a minute, Hazelcast on w2 has not listed all nodes that are up.");
+    }
+
     /** Expects these findings, or else this summary. */
     private void assertReports(String name, String... expected) {
         NodeFacts facts = new NodeFacts(List.of(), Optional.empty(), "");

@@ -25,14 +25,13 @@ class InternalApiTest {
             BoundedPacketDecoder      limits the size of Hazelcast's packets
             BusFrameDecoder           allocates frames that Vert.x takes over without a copy
             ContextFutures            creates futures on the caller's context, and a context that never closes
-            HazelcastInternals        reaches Hazelcast's heartbeats, known addresses and connections
             HazelcastPortGuard        adds TLS and limits to Hazelcast's port, and sees the nodes that it refuses
             HazelcastTlsHandlers      encrypts inside Hazelcast's network pipeline
             HttpServerInternals       reaches the channel and the context of an HTTP connection, and avoids copies
             PostgresLoginAttempt      closes the socket that the driver leaks after a failed login
             ProcessSignal             handles signals, so that the command line can pass them to a child process
-            SessionClusterManager     stops the threads and the name resolver that a closed Vert.x leaves behind
-            SessionFactory            recognizes a harmless exception of the event bus by its stack trace
+            DisposableClusterManager  stops the threads that the cluster manager leaves behind
+            FailedWriteFilter         recognizes a harmless exception of the event bus by its stack trace
             SharedDataProvider        implements a service interface of Vert.x that has an internal parameter
             SameEventLoopTransport    shares an event loop between two instances of Vert.x, and guards the bus port
             VertxContext              gives the client promises, timers and close hooks on a context, and metrics

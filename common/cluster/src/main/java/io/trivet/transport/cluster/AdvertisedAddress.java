@@ -8,8 +8,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * The IP address at which other nodes reach this node. Each session resolves it again, because a container can get a
- * new address when its network is reconnected.
+ * The IP address at which other nodes reach this node. A container can lose it when its network is reconnected.
  *
  * @param fromHostName whether {@code CLUSTER_HOST} is a host name rather than a fixed IP address
  */
@@ -39,7 +38,7 @@ record AdvertisedAddress(InetAddress ip, boolean fromHostName) {
     }
 
     /**
-     * A fixed IP address is never replaced, because a new session could not listen anywhere else. Neither is a loopback
+     * A fixed IP address is never replaced, because a new process could not listen anywhere else. Neither is a loopback
      * address, although Linux lists only the first one. A machine without any network may still get its address back.
      */
     boolean isReplacedIn(List<InetAddress> current) {

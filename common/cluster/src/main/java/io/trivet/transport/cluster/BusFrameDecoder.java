@@ -41,7 +41,9 @@ final class BusFrameDecoder extends SimpleChannelInboundHandler<ByteBuf> impleme
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 Channel connection = (Channel) accepted;
-                connection.pipeline().addFirst(new BusResetHandler(), new BusFrameDecoder(connection, limits));
+                connection
+                        .pipeline()
+                        .addFirst(new BrokenConnectionCloser(() -> {}), new BusFrameDecoder(connection, limits));
                 tls.ifPresent(port -> connection.pipeline().addFirst(new BusTlsHandler(port)));
                 context.fireChannelRead(connection);
             }

@@ -52,8 +52,8 @@ public record ClusterSettings(
             "EVICT_AFTER",
             EVICTION,
             "5s",
-            "A node that is silent for this long must join the cluster again. Raise it only on"
-                    + " machines that stall. Use the same value on all nodes.");
+            "Hazelcast drops a node that is silent for this long, and takes it back later. Messages between"
+                    + " nodes do not depend on that. Use the same value on all nodes.");
 
     private static final SettingGroup.Rule HOST_IS_NOT_WILDCARD = new SettingGroup.Rule(
             List.of(CLUSTER_HOST),

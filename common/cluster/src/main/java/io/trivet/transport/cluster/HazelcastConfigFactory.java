@@ -3,11 +3,10 @@ package io.trivet.transport.cluster;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
-import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MultiMapConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
-import com.hazelcast.core.LifecycleListener;
+import io.trivet.settings.HostPort;
 import io.trivet.transport.cluster.NodeDiscovery.JoinAttempt;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,9 @@ import java.util.Optional;
 final class HazelcastConfigFactory {
     /** The attribute by which the Vert.x cluster manager recognizes its nodes. Trivet stores the session id in it. */
     private static final String NODE_ID = "__vertx.nodeId";
+
+    /** An attribute comes with the member list. A lookup in Hazelcast's maps could wait for a frozen node. */
+    private static final String BUS_PORT = "trivet.busPort";
 
     /** Also set as a system property, because Hazelcast creates some loggers before it has a config. */
     private static final String LOGGING = "hazelcast.logging.type";
@@ -76,13 +78,9 @@ final class HazelcastConfigFactory {
 
     private HazelcastConfigFactory() {}
 
-    /** Each session needs its own config, because Hazelcast and the cluster manager both modify it. */
+    /** Each instance needs its own config, because Hazelcast and the cluster manager both modify it. */
     static Config create(
-            ClusterSettings settings,
-            AdvertisedAddress address,
-            String session,
-            JoinAttempt attempt,
-            LifecycleListener listener) {
+            ClusterSettings settings, AdvertisedAddress address, String session, JoinAttempt attempt, int busPort) {
         System.getProperties().putIfAbsent(LOGGING, "slf4j");
         Config config = new Config().setClusterName(settings.name()).setProperty(LOGGING, "slf4j");
         DETECTION.forEach(config::setProperty);
@@ -99,7 +97,7 @@ final class HazelcastConfigFactory {
         FilteredJavaSerializer.install(config.getSerializationConfig());
         config.getMetricsConfig().setEnabled(false);
         config.getMemberAttributeConfig().setAttribute(NODE_ID, session);
-        config.addListenerConfig(new ListenerConfig(listener));
+        config.getMemberAttributeConfig().setAttribute(BUS_PORT, Integer.toString(busPort));
         config.addMultiMapConfig(
                 new MultiMapConfig("__vertx.subs").setBackupCount(BACKUPS).setValueCollectionType("SET"));
         config.addMapConfig(new MapConfig("__vertx.nodeInfo").setBackupCount(BACKUPS));
@@ -116,6 +114,11 @@ final class HazelcastConfigFactory {
 
     static Optional<String> sessionOf(Member member) {
         return Optional.ofNullable(member.getAttribute(NODE_ID));
+    }
+
+    static Optional<HostPort> busOf(Member member) {
+        return Optional.ofNullable(member.getAttribute(BUS_PORT))
+                .map(port -> new HostPort(member.getAddress().getHost(), Integer.parseInt(port)));
     }
 
     private static JoinConfig join(ClusterSettings settings, JoinAttempt attempt) {

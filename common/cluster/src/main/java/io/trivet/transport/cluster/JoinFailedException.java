@@ -25,6 +25,12 @@ public final class JoinFailedException extends Exception {
                 "a node refused the join or did not answer. Check the nodes in SEED_NODES.", cause, false);
     }
 
+    /** Hazelcast and the event bus stay bound to their first address, so only a restart helps. */
+    static JoinFailedException lost(AdvertisedAddress address) {
+        return new JoinFailedException(
+                "this machine no longer has the address " + address.text() + ". Restart the node.", null, false);
+    }
+
     static JoinFailedException refused(HazelcastVersionException cause) {
         return new JoinFailedException(cause.getMessage(), cause, true);
     }

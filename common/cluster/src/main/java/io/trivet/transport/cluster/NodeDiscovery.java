@@ -1,9 +1,6 @@
 package io.trivet.transport.cluster;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.config.TcpIpConfig;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.trivet.settings.HostPort;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -15,20 +12,18 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells Hazelcast which addresses to contact: the seed nodes, and the nodes that the previous session saw. Hazelcast
- * asks when it joins, and every few seconds while it looks for a split-off part of the cluster.
+ * Tells Hazelcast the addresses of the seed nodes. Hazelcast asks when it joins, and every few seconds while it looks
+ * for a split-off part of the cluster.
  *
  * <p>Host names are resolved each time, to all their addresses, as a headless Kubernetes Service requires. Hazelcast
  * alone would use only the first address.
@@ -42,21 +37,16 @@ final class NodeDiscovery extends TcpIpConfig {
     /** A running node answers within this time, however busy it is. */
     private static final int PROBE_TIMEOUT_MILLIS = 1_000;
 
-    /** How long the previous session's nodes stay in the list. Hazelcast itself remembers those that it has joined. */
-    private static final long USE_KNOWN_NODES_NANOS = TimeUnit.SECONDS.toNanos(60);
-
-    private static final byte[] HANDSHAKE = HazelcastInternals.HANDSHAKE.getBytes(StandardCharsets.US_ASCII);
+    /** Both sides of a connection between Hazelcast members send these bytes first. */
+    private static final byte[] HANDSHAKE = "HZC".getBytes(StandardCharsets.US_ASCII);
 
     /** The kernel accepts a connection at once, however busy the node is. */
     private static final int CONNECT_TIMEOUT_MILLIS = 300;
 
-    /** A node that left earlier than this is probably gone for good, and would only delay the next join. */
-    private static final long RECENT_MILLIS = 60_000;
-
     private final List<HostPort> seedNodes;
     private final boolean usesTls;
     private final JoinAttempt attempt;
-    private final long createdAtNanos = System.nanoTime();
+
     private final Set<String> unresolvedHosts = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean waited = new AtomicBoolean();
 
@@ -69,12 +59,8 @@ final class NodeDiscovery extends TcpIpConfig {
     /** Runs on Hazelcast threads that may block for DNS lookups and probes. */
     @Override
     public List<String> getMembers() {
-        List<HostPort> known =
-                System.nanoTime() - createdAtNanos < USE_KNOWN_NODES_NANOS ? attempt.knownNodes() : List.of();
-        List<HostPort> all = Stream.concat(seedNodes.stream(), known.stream())
-                .flatMap(this::resolve)
-                .distinct()
-                .toList();
+        List<HostPort> all =
+                seedNodes.stream().flatMap(this::resolve).distinct().toList();
         awaitStartingNodes(all);
         List<HostPort> candidates = attempt.isRetry() ? withoutFrozen(all, usesTls, PROBE_TIMEOUT_MILLIS) : all;
         return candidates.stream().map(HostPort::toString).toList();
@@ -158,32 +144,10 @@ final class NodeDiscovery extends TcpIpConfig {
     }
 
     /**
-     * Returns the nodes that a session has seen recently, including those from across a network partition. Hazelcast
-     * forgets them when it stops, so the next session needs this list.
-     */
-    static List<HostPort> knownNodes(HazelcastInstance hazelcast) {
-        try {
-            return recentlySeen(HazelcastInternals.lastContacts(hazelcast), System.currentTimeMillis());
-        } catch (HazelcastInstanceNotActiveException ended) {
-            return List.of();
-        }
-    }
-
-    /** @param lastSeen the wall-clock time of the last contact; far in the future for current Hazelcast members */
-    static List<HostPort> recentlySeen(Map<Address, Long> lastSeen, long now) {
-        return lastSeen.entrySet().stream()
-                .filter(entry -> entry.getValue() >= now - RECENT_MILLIS)
-                .map(Map.Entry::getKey)
-                .map(address -> new HostPort(address.getHost(), address.getPort()))
-                .toList();
-    }
-
-    /**
      * The inputs that differ between attempts to join.
      *
      * @param isRetry whether the previous attempt failed
-     * @param knownNodes the nodes that the previous session saw; they may not be reachable through the seed nodes
      * @param startupWaitMillis how long to wait for nodes that have opened their port but do not answer yet
      */
-    record JoinAttempt(boolean isRetry, List<HostPort> knownNodes, int startupWaitMillis) {}
+    record JoinAttempt(boolean isRetry, int startupWaitMillis) {}
 }

@@ -28,27 +28,30 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a session's Vert.x run on an event loop of the node's own Vert.x. With a separate loop, two threads would wake
- * each other for every batch, which costs more than handling the batch.
+ * Makes the clustered Vert.x run on an event loop of the node's own Vert.x. With a separate loop, two threads would
+ * wake each other for every batch, which costs more than handling the batch.
  */
 final class SameEventLoopTransport implements Transport, io.vertx.core.transport.Transport {
     private final Transport delegate;
     private final EventLoop loop;
     private final Optional<TlsPort> tls;
+    private final Runnable onConnectionLost;
 
-    private SameEventLoopTransport(Transport delegate, EventLoop loop, Optional<TlsPort> tls) {
+    private SameEventLoopTransport(
+            Transport delegate, EventLoop loop, Optional<TlsPort> tls, Runnable onConnectionLost) {
+        this.onConnectionLost = onConnectionLost;
         this.tls = tls;
         this.delegate = delegate;
         this.loop = loop;
     }
 
-    static SameEventLoopTransport of(Vertx delegate, Optional<TlsPort> tls) {
+    static SameEventLoopTransport of(Vertx delegate, Optional<TlsPort> tls, Runnable onConnectionLost) {
         VertxInternal internal = (VertxInternal) delegate;
         return new SameEventLoopTransport(
-                internal.transport(), internal.nettyEventLoopGroup().next(), tls);
+                internal.transport(), internal.nettyEventLoopGroup().next(), tls, onConnectionLost);
     }
 
-    /** Only the I/O loop is shared. The session still accepts connections on its own thread. */
+    /** Only the I/O loop is shared. The event bus still accepts connections on its own thread. */
     @Override
     public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory factory, int ioRatio) {
         return type == IO_EVENT_LOOP_GROUP
@@ -118,10 +121,10 @@ final class SameEventLoopTransport implements Transport, io.vertx.core.transport
 
     @Override
     public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
-        // The event bus is the only client of a session.
+        // The event bus is the only client of this Vert.x.
         return () -> {
             Channel channel = delegate.channelFactory(domainSocket).newChannel();
-            channel.pipeline().addFirst(new BusResetHandler());
+            channel.pipeline().addFirst(new BrokenConnectionCloser(onConnectionLost));
             tls.ifPresent(port -> channel.pipeline().addFirst(new BusTlsHandler(port)));
             return channel;
         };
@@ -144,7 +147,7 @@ final class SameEventLoopTransport implements Transport, io.vertx.core.transport
 
     @Override
     public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap bootstrap) {
-        // The event bus is the only server of a session, and Vert.x offers no other access to its connections.
+        // The event bus is the only server of this Vert.x, and Vert.x offers no other access to its connections.
         bootstrap.handler(BusFrameDecoder.installer(tls));
         delegate.configure(options, domainSocket, bootstrap);
     }

@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * Identifies a session by a random id of its process and a sequence number. This orders the sessions of one process
- * without a clock.
+ * Identifies a session by a random id of its process and a sequence number. Only release 1.1 has several sessions in
+ * one process.
  */
 public record SessionId(String process, long sequence) implements Comparable<SessionId> {
     private static final int RANDOM_BYTES = 6;
@@ -24,10 +24,6 @@ public record SessionId(String process, long sequence) implements Comparable<Ses
         }
         int dash = text.indexOf('-');
         return new SessionId(text.substring(0, dash), Long.parseLong(text.substring(dash + 1)));
-    }
-
-    SessionId next() {
-        return new SessionId(process, sequence + 1);
     }
 
     /** The order is meaningful only between sessions of the same process. */

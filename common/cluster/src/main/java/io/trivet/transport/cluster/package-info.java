@@ -1,5 +1,5 @@
 /**
- * Joins the Vert.x cluster, rejoins it after a freeze or a fault, and protects the cluster ports. No other package
- * uses Hazelcast. Start with {@code ClusterConnection} and {@code SessionSupervisor}.
+ * Joins the Vert.x cluster, remembers the routes to other nodes, and protects the cluster ports. No other package
+ * uses Hazelcast. Start with {@code ClusterConnection} and {@code ClusterBus}.
  */
 package io.trivet.transport.cluster;

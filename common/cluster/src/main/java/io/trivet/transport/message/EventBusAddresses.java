@@ -3,6 +3,7 @@ package io.trivet.transport.message;
 import static io.trivet.core.data.ByteReader.require;
 
 import io.trivet.core.data.ByteReader;
+import java.util.Optional;
 
 /**
  * Defines all event bus addresses.
@@ -10,6 +11,7 @@ import io.trivet.core.data.ByteReader;
  * <table>
  * <caption>Addresses</caption>
  * <tr><td>{@code trivet.heartbeats}</td><td>published: {@link Heartbeat}</td></tr>
+ * <tr><td>{@code trivet.greetings}</td><td>published: the port of each node's event bus</td></tr>
  * <tr><td>{@code trivet.maps}</td><td>published: chosen cluster maps, whole or as diffs</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.ENDPOINT}</td><td>sent: message batches, to one RPC endpoint</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.heartbeat}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
@@ -17,11 +19,12 @@ import io.trivet.core.data.ByteReader;
  * <tr><td>{@code here.ENDPOINT}</td><td>an RPC endpoint of the same node; never on the event bus</td></tr>
  * </table>
  *
- * <p>Each session of a node has its own addresses, so it never receives a message sent to an earlier session.
+ * <p>Each start of a node is a new session, so a node never receives a message that was sent to an earlier process.
  */
 public final class EventBusAddresses {
     public static final String HEARTBEATS = "trivet.heartbeats";
     public static final String MAPS = "trivet.maps";
+    public static final String GREETINGS = "trivet.greetings";
 
     /** The RPC endpoint on a node's main event loop. That loop's gateway and the controller use it. */
     public static final String MAIN_ENDPOINT = "main";
@@ -71,6 +74,12 @@ public final class EventBusAddresses {
 
     public static String sessionPrefixOf(String address) {
         return address.substring(0, address.lastIndexOf('.') + 1);
+    }
+
+    /** Returns empty for a topic. */
+    public static Optional<String> sessionOf(String address) {
+        String[] parts = address.split("\\.");
+        return parts.length < 4 ? Optional.empty() : Optional.of(parts[parts.length - 2]);
     }
 
     /** Reads an address that will be remembered, so its length needs a limit. */

@@ -3,6 +3,7 @@ package io.trivet.transport.message;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
 import java.util.Map;
 import java.util.Optional;
@@ -74,14 +75,17 @@ public record Heartbeat(
      * @param verifiedCount the number of partitions whose stored rows the leader has verified
      * @param missedWrites the number of keys that some replica is known to have missed
      * @param impairments always none before cluster version 3
+     * @param foundSlow the other workers that should not lead, in the view of this one; empty before that version too
      */
     public record PartitionReport(
             Map<Integer, Ballot> leaderBallots,
             Map<Integer, Integer> syncedEpochs,
             int verifiedCount,
             int missedWrites,
-            Impairments impairments) {
-        public static final PartitionReport NONE = new PartitionReport(Map.of(), Map.of(), 0, 0, Impairments.NONE);
+            Impairments impairments,
+            WorkerSet foundSlow) {
+        public static final PartitionReport NONE =
+                new PartitionReport(Map.of(), Map.of(), 0, 0, Impairments.NONE, WorkerSet.empty());
     }
 
     /** The health of a worker's database. {@code LEAVING} means that the worker is stopping and no longer leads. */

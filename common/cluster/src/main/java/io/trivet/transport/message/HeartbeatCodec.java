@@ -41,7 +41,7 @@ public final class HeartbeatCodec {
     public static Buffer encode(Heartbeat heartbeat) {
         ByteWriter out = new ByteWriter();
         writeHeader(out, heartbeat.header());
-        writeFormat(out, heartbeat.partitions().impairments());
+        out.writeByte(hasImpairments(heartbeat.partitions()) ? FORMAT_WITH_IMPAIRMENTS : FORMAT);
         writeNode(out, heartbeat.node());
         out.writeOptional(heartbeat.lineage(), HeartbeatCodec::writeLineage);
         out.writeVarint(heartbeat.mapVersion());
@@ -56,13 +56,14 @@ public final class HeartbeatCodec {
     public static Heartbeat decode(Buffer body) {
         ByteReader in = new ByteReader(body.getBytes());
         Header header = readHeader(in);
-        Impairments impairments = readFormat(in);
+        int format = in.readByte();
+        require(format == FORMAT || format == FORMAT_WITH_IMPAIRMENTS, "unknown heartbeat format");
         Heartbeat heartbeat = new Heartbeat(
                 readNode(in, header),
                 header.cluster(),
                 in.readOptional(HeartbeatCodec::readLineage),
                 in.readVarint(),
-                readPartitionReport(in, impairments),
+                readPartitionReport(in, format == FORMAT_WITH_IMPAIRMENTS),
                 readStoreReport(in),
                 in.readVarint(),
                 in.readVarint());
@@ -91,24 +92,6 @@ public final class HeartbeatCodec {
                 in.readString(),
                 new Release(in.readString(), in.readVarint(Integer.MAX_VALUE), in.readVarint(Integer.MAX_VALUE)),
                 in.readOptional(from -> new Cluster(from.readUuid(), from.readVarint(Integer.MAX_VALUE))));
-    }
-
-    private static void writeFormat(ByteWriter out, Impairments impairments) {
-        if (impairments.equals(Impairments.NONE)) {
-            out.writeByte(FORMAT);
-        } else {
-            out.writeByte(FORMAT_WITH_IMPAIRMENTS);
-            out.writeBoolean(impairments.wrongClock());
-            out.writeList(new TreeSet<>(impairments.damagedPartitions()), ByteWriter::writePartition);
-        }
-    }
-
-    private static Impairments readFormat(ByteReader in) {
-        int format = in.readByte();
-        require(format == FORMAT || format == FORMAT_WITH_IMPAIRMENTS, "unknown heartbeat format");
-        return format == FORMAT
-                ? Impairments.NONE
-                : new Impairments(in.readBoolean(), Set.copyOf(in.readList(1, ByteReader::readPartition)));
     }
 
     private static void writeNode(ByteWriter out, Node node) {
@@ -142,15 +125,34 @@ public final class HeartbeatCodec {
         out.writeMap(report.syncedEpochs(), ByteWriter::writePartition, (to, epoch) -> to.writeVarint(epoch));
         out.writeVarint(report.verifiedCount());
         out.writeVarint(report.missedWrites());
+        if (hasImpairments(report)) {
+            out.writeBoolean(report.impairments().wrongClock());
+            out.writeBoolean(report.impairments().slow());
+            out.writeList(new TreeSet<>(report.impairments().damagedPartitions()), ByteWriter::writePartition);
+            out.writeList(report.foundSlow().stream().boxed().toList(), (to, worker) -> to.writeVarint(worker));
+        }
     }
 
-    private static PartitionReport readPartitionReport(ByteReader in, Impairments impairments) {
+    private static boolean hasImpairments(PartitionReport report) {
+        return !report.impairments().equals(Impairments.NONE)
+                || !report.foundSlow().isEmpty();
+    }
+
+    private static PartitionReport readPartitionReport(ByteReader in, boolean hasImpairments) {
         return new PartitionReport(
                 in.readMap(ByteReader::readPartition, ByteReader::readBallot),
                 in.readMap(ByteReader::readPartition, each -> each.readVarint(Integer.MAX_VALUE)),
                 in.readVarint(Integer.MAX_VALUE),
                 in.readVarint(Integer.MAX_VALUE),
-                impairments);
+                hasImpairments ? readImpairments(in) : Impairments.NONE,
+                hasImpairments
+                        ? WorkerSet.copyOf(in.readList(1, each -> each.readVarint(WorkerSet.MAX_NUMBER)))
+                        : WorkerSet.empty());
+    }
+
+    private static Impairments readImpairments(ByteReader in) {
+        return new Impairments(
+                in.readBoolean(), in.readBoolean(), Set.copyOf(in.readList(1, ByteReader::readPartition)));
     }
 
     private static void writeStoreReport(ByteWriter out, StoreReport store) {

@@ -10,11 +10,11 @@ import java.util.Set;
  *
  * @param damagedPartitions the partitions in which the worker has recently found that it had lost a row
  */
-public record Impairments(boolean wrongClock, Set<Integer> damagedPartitions) {
-    public static final Impairments NONE = new Impairments(false, Set.of());
+public record Impairments(boolean wrongClock, boolean slow, Set<Integer> damagedPartitions) {
+    public static final Impairments NONE = new Impairments(false, false, Set.of());
 
     public boolean affect(int partition) {
-        return wrongClock || damagedPartitions.contains(partition);
+        return wrongClock || slow || damagedPartitions.contains(partition);
     }
 
     /** Returns the reasons for an operator, or an empty text. */
@@ -22,6 +22,9 @@ public record Impairments(boolean wrongClock, Set<Integer> damagedPartitions) {
         List<String> reasons = new ArrayList<>();
         if (wrongClock) {
             reasons.add("its clock is wrong");
+        }
+        if (slow) {
+            reasons.add("it is much slower than the other workers");
         }
         if (!damagedPartitions.isEmpty()) {
             reasons.add("its database has lost rows in " + damagedPartitions.size() + " of its partitions");

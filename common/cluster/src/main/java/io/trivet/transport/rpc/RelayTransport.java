@@ -45,9 +45,6 @@ public final class RelayTransport implements ClusterTransport {
     /** A busy node may be relayed for a moment. Only a longer time is worth a log line. */
     private static final long LOG_AFTER_MILLIS = 2_000;
 
-    /** After the network recovers, an old TCP connection may wait this long before it retransmits. */
-    private static final long MAX_TCP_BACKOFF_MILLIS = 125_000;
-
     private static final int RELAYS_TRIED = 2;
     private static final int MAX_ROUTES = 1_000;
 
@@ -57,7 +54,6 @@ public final class RelayTransport implements ClusterTransport {
     private final Executor mainLoop;
     private final Forwarder forwarder;
     private final Map<String, Route> routes = new ConcurrentHashMap<>();
-    private final Map<String, Long> lastRelayed = new HashMap<>();
     private int nextRelay;
     private int nextGossipTarget;
 
@@ -133,11 +129,6 @@ public final class RelayTransport implements ClusterTransport {
         return !via(address).equals(DIRECT);
     }
 
-    /** Whether other TCP connections to this node may still be backing off after a network failure. */
-    public boolean wasRecentlyRelayed(String address) {
-        return lastRelayed.containsKey(EventBusAddresses.sessionPrefixOf(address));
-    }
-
     public long relayedNodes() {
         return routes.values().stream().filter(Route::isRelayed).count();
     }
@@ -155,7 +146,6 @@ public final class RelayTransport implements ClusterTransport {
     public void start() {
         scheduler.schedule(CHECK_INTERVAL_MILLIS, this::start);
         routes.values().removeIf(route -> scheduler.nowMillis() - route.echoAt > ROUTE_EXPIRY_MILLIS);
-        lastRelayed.values().removeIf(at -> scheduler.nowMillis() - at > MAX_TCP_BACKOFF_MILLIS);
         Map<String, Long> heartbeatAges = nodes.heartbeatAges();
         forwarder.keepOnly(heartbeatAges.keySet());
         heartbeatAges.forEach((node, ageMillis) -> {
@@ -261,7 +251,6 @@ public final class RelayTransport implements ClusterTransport {
                         name(echo.via()));
             }
             route.via = echo.via();
-            lastRelayed.put(echo.from(), scheduler.nowMillis());
         }
     }
 

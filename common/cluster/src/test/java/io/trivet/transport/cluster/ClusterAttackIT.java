@@ -10,9 +10,11 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.IssuedCertificate;
+import io.trivet.fixture.Waits;
 import io.trivet.settings.HostPort;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.transport.cluster.ClusterAttacker.Request;
@@ -80,6 +82,7 @@ class ClusterAttackIT {
         victim.start(vertx).await();
         sender = node("sender", ClusterTestPorts.choose(), 0);
         sender.start(vertx).await();
+        Waits.awaitInCluster(() -> victim.memberCount() == 2 && sender.memberCount() == 2);
         vertx.setPeriodic(20, timer -> {
             SENT.addAndGet(2);
             victim.address("traffic").ifPresent(address -> sender.send(address, GENUINE));
@@ -106,9 +109,7 @@ class ClusterAttackIT {
         assertNull(INBOX.poll());
         assertTrue(TRAFFIC.tryAcquire(SENT.getAndSet(0), 30, TimeUnit.SECONDS));
         assertEquals(
-                2,
-                victim.counters().sessions().sum()
-                        + sender.counters().sessions().sum());
+                2, victim.counters().joins().sum() + sender.counters().joins().sum());
     }
 
     @AfterAll
@@ -187,7 +188,9 @@ class ClusterAttackIT {
     }
 
     private static void connectHazelcastTo(ServerSocket server) throws IOException {
-        HazelcastInternals.node(hazelcastOfVictim())
+        ((HazelcastInstanceProxy) hazelcastOfVictim())
+                .getOriginal()
+                .node
                 .getServer()
                 .getConnectionManager(EndpointQualifier.MEMBER)
                 .getOrConnect(new Address("127.0.0.1", server.getLocalPort()));

@@ -6,7 +6,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,6 +27,8 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** Tests message delivery and session replacement with two real connections in one JVM. */
+/** Tests message delivery and remembered routes with two real connections in one JVM. */
 @Timeout(60)
 final class ClusterConnectionIT {
     private static final Buffer HELLO = Buffer.buffer("hello");
@@ -45,19 +46,13 @@ final class ClusterConnectionIT {
     private final List<HostPort> seedNodes = new ArrayList<>();
     private Vertx local;
 
-    private static final class RecordingListener implements ClusterConnection.Listener {
-        private final BlockingQueue<String> joined = new LinkedBlockingQueue<>();
-        private final BlockingQueue<String> lost = new LinkedBlockingQueue<>();
+    private static final class RecordingListener extends ClusterPortsTest.NoListener {
         private final BlockingQueue<String> ended = new LinkedBlockingQueue<>();
+        private volatile Optional<UUID> cluster = Optional.empty();
 
-        @Override
-        public void onSessionStarted(String session) {
-            joined.add(session);
-        }
-
-        @Override
-        public void onSessionEnded(String session) {
-            lost.add(session);
+        RecordingListener inCluster(int id) {
+            cluster = Optional.of(new UUID(0, id));
+            return this;
         }
 
         @Override
@@ -66,8 +61,8 @@ final class ClusterConnectionIT {
         }
 
         @Override
-        public void onRejoinFailed(String reason) {
-            joined.add("rejoin failed: " + reason);
+        public Optional<UUID> clusterId() {
+            return cluster;
         }
     }
 
@@ -92,19 +87,20 @@ final class ClusterConnectionIT {
     }
 
     private ClusterConnection connection(int number, ClusterConnection.Listener listener) {
-        return connection(number, ClusterTimeouts.forEviction(Duration.ofSeconds(5)), listener);
+        return connection(number, "test", 0, listener);
     }
 
-    private ClusterConnection connection(int number, ClusterTimeouts timeouts, ClusterConnection.Listener listener) {
+    private ClusterConnection connection(
+            int number, String clusterName, int busPort, ClusterConnection.Listener listener) {
         ClusterSettings settings = new ClusterSettings(
-                "test",
+                clusterName,
                 "127.0.0.1",
                 seedNodes.get(number).port(),
                 seedNodes,
-                0,
+                busPort,
                 Duration.ofSeconds(5),
                 ClusterTlsSettings.DEFAULT);
-        ClusterConnection connection = new ClusterConnection("n" + number, settings, timeouts, listener);
+        ClusterConnection connection = new ClusterConnection("n" + number, settings, listener);
         connections.add(connection);
         return connection;
     }
@@ -121,20 +117,28 @@ final class ClusterConnectionIT {
         return arrived;
     }
 
-    @Test
-    void aSessionReceivesMessagesAsSoonAsItIsAnnounced() throws Exception {
-        ClusterConnection sender = connection(0, new RecordingListener());
-        await(sender.start(local));
-        RecordingListener events = new RecordingListener();
-        ClusterConnection receiver = connection(1, events);
-        BlockingQueue<Buffer> endpoint = listen(receiver, "main");
-        receiver.start(local);
+    private void startBoth(ClusterConnection one, ClusterConnection two) {
+        await(one.start(local));
+        await(two.start(local));
+        awaitInCluster(() -> one.memberCount() == 2 && two.memberCount() == 2);
+    }
 
-        String session = next(events.joined);
-        assertEquals("trivet.n1." + session + ".main", receiver.address("main").orElseThrow());
-        sender.warmUpRoute("trivet.n1." + session + ".main");
-        assertTrue(sender.send("trivet.n1." + session + ".main", HELLO));
-        assertEquals(HELLO, next(endpoint), "the warm-up message is not delivered");
+    /** Nodes of release 1.1 look for the addresses there. */
+    @Test
+    void registersItsAddressesInHazelcastButDoesNotNeedThem() throws Exception {
+        ClusterConnection sender = connection(0, new RecordingListener());
+        ClusterConnection receiver = connection(1, new RecordingListener());
+        BlockingQueue<Buffer> endpoint = listen(receiver, "main");
+        startBoth(sender, receiver);
+        String address = receiver.address("main").orElseThrow();
+        MultiMap<String, Object> registrations =
+                Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
+        awaitInCluster(() -> registrations.containsKey(address));
+
+        registrations.clear();
+        assertTrue(sender.send(address, HELLO));
+
+        assertEquals(HELLO, next(endpoint));
     }
 
     @Test
@@ -143,79 +147,70 @@ final class ClusterConnectionIT {
         ClusterConnection two = connection(1, new RecordingListener());
         List<BlockingQueue<Buffer>> subscribers =
                 List.of(subscribe(one, "news"), subscribe(two, "news"), subscribe(two, "news"));
-        await(one.start(local));
-        await(two.start(local));
+        startBoth(one, two);
+
         one.publish("news", HELLO);
         for (BlockingQueue<Buffer> subscriber : subscribers) {
             assertEquals(HELLO, next(subscriber));
         }
     }
 
-    /** Simulates a subscription event that Hazelcast has lost. The publisher never refreshes its cache by itself. */
+    /** Another CLUSTER_NAME keeps Hazelcast from introducing the later nodes. */
     @Test
-    void subscribesAgainAfterALostSubscription() throws Exception {
-        ClusterConnection one = connection(0, new RecordingListener());
-        ClusterConnection two = connection(
-                1, new ClusterTimeouts(3_500, 600_000, 200, 600_000, 5_000, 30_000, 60_000), new RecordingListener());
-        BlockingQueue<Buffer> news = subscribe(two, "news");
-        await(one.start(local));
-        await(two.start(local));
-        one.publish("news", HELLO);
+    void aRememberedPortLeadsOnlyToANodeOfTheSameCluster() throws Exception {
+        int busPort = ClusterTestPorts.choose();
+        ClusterConnection staying = connection(0, new RecordingListener().inCluster(1));
+        ClusterConnection first = connection(1, "test", busPort, new RecordingListener().inCluster(1));
+        startBoth(staying, first);
+        await(first.stop(local));
+        awaitInCluster(() -> staying.memberCount() == 1);
+        awaitGreetings(staying, 10);
+
+        RecordingListener identity = new RecordingListener().inCluster(2);
+        ClusterConnection second = connection(1, "other", busPort, identity);
+        BlockingQueue<Buffer> news = subscribe(second, "news");
+        await(second.start(local));
+        awaitGreetings(staying, 3);
+        staying.publish("news", Buffer.buffer("secret"));
+        awaitGreetings(staying, 1);
+
+        identity.inCluster(1);
+        awaitInCluster(() -> {
+            staying.publish("news", HELLO);
+            return !news.isEmpty();
+        });
         assertEquals(HELLO, next(news));
-
-        MultiMap<String, Object> listeners =
-                Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
-        // Repeat, because the publisher caches subscribers and the other node may be subscribing again right now.
-        do {
-            listeners.remove("news");
-            one.publish("news", HELLO);
-        } while (news.poll(500, MILLISECONDS) != null);
-
-        do {
-            one.publish("news", HELLO);
-        } while (news.poll(50, MILLISECONDS) == null);
+        awaitInCluster(() -> staying.splitMillis() > 0);
     }
 
-    @Test
-    void aNewSessionKeepsTheHandlers() throws Exception {
-        ClusterConnection sender = connection(0, new RecordingListener());
-        await(sender.start(local));
-        RecordingListener events = new RecordingListener();
-        ClusterConnection receiver = connection(1, events);
-        BlockingQueue<Buffer> endpoint = listen(receiver, "main");
-        await(receiver.start(local));
-        String first = next(events.joined);
-
-        receiver.endSession("caused by the test");
-        assertEquals(first, next(events.lost));
-        String second = next(events.joined);
-        assertNotEquals(first, second);
-        assertEquals(second, receiver.session().orElseThrow());
-        sender.send("trivet.n1." + first + ".main", Buffer.buffer("too late"));
-        sender.send("trivet.n1." + second + ".main", HELLO);
-        assertEquals(HELLO, next(endpoint), "messages to the previous session do not arrive");
-        assertEquals(2, receiver.counters().sessions().sum());
+    /** An idle node sends nothing else. */
+    private static void awaitGreetings(ClusterConnection node, int count) {
+        long sent = node.counters().sent().sum();
+        awaitInCluster(() -> node.counters().sent().sum() >= sent + count);
     }
 
-    /** A node starts a new session after each long freeze, so anything that a session leaves behind adds up. */
+    /** Hazelcast stops itself after a failed merge. */
     @Test
-    void anEndedSessionLeavesNoThreadsAndNoObjects() throws Exception {
+    void messagesFlowWhileHazelcastRestartsAndItLeavesNothingBehind() throws Exception {
         ClusterConnection one = connection(0, new RecordingListener());
         ClusterConnection two = connection(1, new RecordingListener());
         BlockingQueue<Buffer> news = subscribe(two, "news");
-        await(one.start(local));
-        await(two.start(local));
-        one.publish("news", HELLO);
-        assertEquals(HELLO, next(news));
+        startBoth(one, two);
+        awaitGreetings(two, 2);
         List<Thread> threads = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("vertx-hazelcast"))
                 .toList();
         List<WeakReference<Object>> instances = Hazelcast.getAllHazelcastInstances().stream()
-                .map(hazelcast -> new WeakReference<Object>(HazelcastInternals.node(hazelcast)))
+                .map(hazelcast -> new WeakReference<Object>(hazelcast.getCluster()))
                 .toList();
         assertFalse(threads.isEmpty());
 
-        await(Future.all(one.stop(local), two.stop(local)));
+        Hazelcast.getAllHazelcastInstances()
+                .forEach(hazelcast -> hazelcast.getLifecycleService().terminate());
+        one.publish("news", HELLO);
+
+        assertEquals(HELLO, next(news));
+        awaitInCluster(() -> one.counters().joins().sum() > 1 && one.memberCount() == 2);
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
         awaitInCluster(() -> {
             System.gc();
@@ -243,6 +238,8 @@ final class ClusterConnectionIT {
         ClusterConnection other = connection(1, new RecordingListener());
         await(other.start(local));
         String session = other.session().orElseThrow();
+        // The connection must have answered its first ping.
+        awaitGreetings(watching, 10);
         await(other.stop(local));
         assertEquals(session, next(events.ended));
     }
@@ -271,8 +268,7 @@ final class ClusterConnectionIT {
         ClusterConnection sender = connection(0, new RecordingListener());
         ClusterConnection receiver = connection(1, new RecordingListener());
         BlockingQueue<Buffer> endpoint = listen(receiver, "main");
-        await(sender.start(local));
-        await(receiver.start(local));
+        startBoth(sender, receiver);
         String address = receiver.address("main").orElseThrow();
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);

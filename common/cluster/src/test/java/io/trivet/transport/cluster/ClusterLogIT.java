@@ -37,7 +37,7 @@ class ClusterLogIT {
     private static final String HOST = "127.0.0.1";
 
     private final Vertx vertx = Vertx.vertx();
-    private final Logger supervisorLog = (Logger) LoggerFactory.getLogger(SessionSupervisor.class);
+    private final Logger memberLog = (Logger) LoggerFactory.getLogger(HazelcastMember.class);
     private final List<ClusterConnection> nodes = new ArrayList<>();
 
     @AutoClose
@@ -45,8 +45,8 @@ class ClusterLogIT {
 
     @AfterEach
     void stop() {
-        supervisorLog.setLevel(null);
-        supervisorLog.detachAndStopAllAppenders();
+        memberLog.setLevel(null);
+        memberLog.detachAndStopAllAppenders();
         Future.join(nodes.stream().map(node -> node.stop(vertx)).toList()).await();
         vertx.close().await();
     }
@@ -55,7 +55,7 @@ class ClusterLogIT {
     @Test
     void aResetOfTheEventBusIsNotAnErrorInEitherDirection() throws IOException {
         Vertx session = Vertx.builder()
-                .withTransport(SameEventLoopTransport.of(vertx, Optional.empty()))
+                .withTransport(SameEventLoopTransport.of(vertx, Optional.empty(), () -> {}))
                 .build();
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             NetClient client = session.createNetClient();
@@ -88,8 +88,8 @@ class ClusterLogIT {
     void onlyANodeThatFindsAnotherNodeReportsAJoin(@TempDir Path directory) throws IOException {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
-        supervisorLog.addAppender(lines);
-        supervisorLog.setLevel(Level.INFO);
+        memberLog.addAppender(lines);
+        memberLog.setLevel(Level.INFO);
         CertificateAuthority authority = CertificateAuthority.create();
         int seed = ClusterTestPorts.choose();
 

@@ -14,6 +14,8 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,18 +36,25 @@ class ClusterPortsTest {
 
     private final List<Socket> sockets = new ArrayList<>();
 
-    static final class NoListener implements ClusterConnection.Listener {
+    static class NoListener implements ClusterConnection.Listener {
         @Override
         public void onSessionStarted(String session) {}
-
-        @Override
-        public void onSessionEnded(String session) {}
 
         @Override
         public void onNodeExited(String session) {}
 
         @Override
-        public void onRejoinFailed(String reason) {}
+        public void onFailed(JoinFailedException cause) {}
+
+        @Override
+        public Optional<UUID> clusterId() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean mayReturn(String session) {
+            return true;
+        }
     }
 
     @BeforeAll

@@ -20,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -27,7 +28,7 @@ import java.util.function.Consumer;
  * A minimal node that publishes heartbeats and sends each live node ten requests a second. It reports each event as one
  * line.
  */
-final class ClusterTestNode implements ClusterConnection.Listener, NodeList.Listener {
+final class ClusterTestNode implements ClusterConnection.Listener {
     private static final long HEARTBEAT_MILLIS = 500;
     private static final int HEARTBEATS_PER_EVENT = 5;
     private static final long REQUEST_INTERVAL_MILLIS = 100;
@@ -38,13 +39,14 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
     private final ClusterConnection connection;
     private final Context loop;
     private final Vertx local;
-    private final NodeList nodeList = new NodeList(ClusterTestNode::now, SILENT_AFTER_MILLIS, this);
+    private final NodeList nodeList = new NodeList(ClusterTestNode::now, SILENT_AFTER_MILLIS, this::onNodeLeft);
     private final Map<String, Traffic> trafficBySessions = new TreeMap<>();
     private final Set<String> reported = new TreeSet<>();
     private Set<String> silent = Set.of();
     private boolean asking = true;
     private int members;
     private int beats;
+    private long joins = 1;
 
     /** Counts the traffic between one local and one remote session. */
     private static final class Traffic {
@@ -71,8 +73,15 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
         return connection.start(local);
     }
 
+    /** Starts or stops the requests. A start forgets those that were lost so far. */
     void ask(boolean enabled) {
-        loop.runOnContext(turn -> asking = enabled);
+        loop.runOnContext(turn -> {
+            asking = enabled;
+            reported.clear();
+            if (enabled) {
+                trafficBySessions.values().forEach(traffic -> traffic.asked = traffic.answered);
+            }
+        });
     }
 
     private static long now() {
@@ -85,6 +94,9 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
         beats++;
         if (beats % HEARTBEATS_PER_EVENT == 0) {
             events.accept("beats " + beats);
+        }
+        if (connection.counters().joins().sum() > joins) {
+            events.accept("merged " + ++joins);
         }
         if (members != connection.memberCount()) {
             members = connection.memberCount();
@@ -150,27 +162,26 @@ final class ClusterTestNode implements ClusterConnection.Listener, NodeList.List
     }
 
     @Override
-    public void onSessionEnded(String session) {
-        events.accept("lost " + session);
-    }
-
-    @Override
     public void onNodeExited(String session) {
         events.accept("ended " + session);
     }
 
     @Override
-    public void onRejoinFailed(String reason) {
-        events.accept("rejoin failed " + reason);
+    public void onFailed(JoinFailedException cause) {
+        events.accept("failed " + cause.getMessage());
     }
 
     @Override
-    public void onNodeJoined(NodeInfo other) {
-        connection.warmUpRoute(other.address(EventBusAddresses.MAIN_ENDPOINT));
+    public Optional<UUID> clusterId() {
+        return Optional.empty();
     }
 
     @Override
-    public void onNodeLeft(NodeInfo other) {
+    public boolean mayReturn(String session) {
+        return true;
+    }
+
+    private void onNodeLeft(NodeInfo other) {
         events.accept("gone " + other.name() + " " + other.session());
     }
 

@@ -40,11 +40,7 @@ class FilteredJavaSerializerTest {
         ClusterSettings settings = new ClusterSettings(
                 "test", "127.0.0.1", 1, List.of(), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
         SerializationConfig config = HazelcastConfigFactory.create(
-                        settings,
-                        AdvertisedAddress.resolve("127.0.0.1"),
-                        "session",
-                        NodeDiscoveryIT.FIRST_ATTEMPT,
-                        event -> {})
+                        settings, AdvertisedAddress.resolve("127.0.0.1"), "session", NodeDiscoveryIT.FIRST_ATTEMPT, 1)
                 .getSerializationConfig();
         service = new DefaultSerializationServiceBuilder().setConfig(config).build();
     }

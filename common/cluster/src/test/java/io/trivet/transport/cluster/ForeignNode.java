@@ -71,7 +71,7 @@ final class ForeignNode {
                 AdvertisedAddress.resolve(settings.host()),
                 SessionId.ofNewProcess().toString(),
                 NodeDiscoveryIT.FIRST_ATTEMPT,
-                event -> {});
+                1);
         if (tls.isEmpty()) {
             // Without TLS, Hazelcast does not notice a refusal and would try for a long time.
             config.setProperty("hazelcast.max.join.seconds", "2");
@@ -94,8 +94,8 @@ final class ForeignNode {
         try {
             Vertx clustered = Vertx.builder()
                     .with(options)
-                    .withTransport(SameEventLoopTransport.of(local, tls))
-                    .withClusterManager(new SessionClusterManager(hazelcast))
+                    .withTransport(SameEventLoopTransport.of(local, tls, () -> {}))
+                    .withClusterManager(new DisposableClusterManager(hazelcast))
                     .buildClustered()
                     .await();
             // The write fails if the topic has no subscribers.

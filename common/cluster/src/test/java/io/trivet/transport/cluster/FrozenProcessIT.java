@@ -1,7 +1,6 @@
 package io.trivet.transport.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.certs.CertificateAuthority;
@@ -111,14 +110,16 @@ final class FrozenProcessIT {
 
     private static void assertRejoinsAfterFreeze(ClusterTestProcess frozen, ClusterTestProcess a, ClusterTestProcess b)
             throws Exception {
-        String before = latestSession(frozen);
-        String ofA = latestSession(a);
-        String ofB = latestSession(b);
+        String before = session(frozen);
+        String ofA = session(a);
+        String ofB = session(b);
         int mark = frozen.mark();
         int markOfA = a.mark();
         int markOfB = b.mark();
         long ioOfA = ioCpuMillis(a);
         long ioOfB = ioCpuMillis(b);
+        a.send("ask");
+        b.send("ask");
         frozen.freeze();
         a.await("silent " + frozen.name() + " " + before, markOfA);
         assertFalse(a.hasReported("ended", markOfA), "a frozen node was reported as exited");
@@ -131,14 +132,13 @@ final class FrozenProcessIT {
         assertTrue(ioCpuMillis(a) - ioOfA < MAX_IO_CPU_MILLIS, "an I/O thread of " + a.name() + " spins");
         assertTrue(ioCpuMillis(b) - ioOfB < MAX_IO_CPU_MILLIS, "an I/O thread of " + b.name() + " spins");
         frozen.thaw();
-
-        frozen.await("lost " + before, mark);
-        String after = frozen.await("joined", mark);
-        assertNotEquals(before, after);
-        awaitRoundTrips(frozen, after, a, ofA);
-        awaitRoundTrips(frozen, after, b, ofB);
-        assertFalse(a.hasReported("lost", markOfA), "a healthy process lost its session");
-        assertFalse(b.hasReported("lost", markOfB), "a healthy process lost its session");
+        frozen.await("merged", mark);
+        int afterMerge = frozen.mark();
+        frozen.send("ask");
+        frozen.await("answered " + a.name() + " " + before + " " + ofA, afterMerge);
+        frozen.await("answered " + b.name() + " " + before + " " + ofB, afterMerge);
+        assertFalse(a.hasReported("merged", markOfA), "a healthy process was evicted");
+        assertFalse(b.hasReported("merged", markOfB), "a healthy process was evicted");
         awaitAllAnswered(a, ofA, b, ofB);
     }
 
@@ -146,14 +146,6 @@ final class FrozenProcessIT {
         int mark = child.mark();
         child.send("io");
         return Long.parseLong(child.await("io ", mark));
-    }
-
-    private static String latestSession(ClusterTestProcess child) {
-        String session = child.await("joined", 0);
-        for (int since = 0; child.hasReported("joined", since); since++) {
-            session = child.await("joined", since);
-        }
-        return session;
     }
 
     /** Messages between the two healthy nodes may be delayed, but none may be lost. */
@@ -168,8 +160,8 @@ final class FrozenProcessIT {
     }
 
     private static void awaitNoneOpen(ClusterTestProcess child, String between) throws Exception {
-        String open = "some";
-        while (!open.equals("0")) {
+        String open = "1";
+        while (Integer.parseInt(open) > 0) {
             int mark = child.mark();
             child.send("report");
             open = child.await("open " + between, mark);

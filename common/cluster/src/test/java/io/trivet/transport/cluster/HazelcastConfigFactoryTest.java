@@ -19,8 +19,8 @@ final class HazelcastConfigFactoryTest {
                 settings,
                 AdvertisedAddress.resolve(settings.host()),
                 "session",
-                new NodeDiscovery.JoinAttempt(false, List.of(), 0),
-                event -> {});
+                new NodeDiscovery.JoinAttempt(false, 0),
+                1);
 
         assertEquals(
                 1,

@@ -3,7 +3,6 @@ package io.trivet.transport.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.trivet.settings.HostPort;
@@ -12,10 +11,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,9 +21,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class NodeDiscoveryIT {
 
-    static final JoinAttempt FIRST_ATTEMPT = new JoinAttempt(false, List.of(), 0);
-    private static final long NOW = 1_800_000_000_000L;
-    private static final JoinAttempt LONG_STARTUP_WAIT = new JoinAttempt(false, List.of(), 70_000);
+    static final JoinAttempt FIRST_ATTEMPT = new JoinAttempt(false, 0);
+    private static final JoinAttempt LONG_STARTUP_WAIT = new JoinAttempt(false, 70_000);
 
     private static HostPort at(int port) {
         return new HostPort("127.0.0.1", port);
@@ -52,9 +48,7 @@ final class NodeDiscoveryIT {
             HostPort member = at(frozen.getLocalPort());
             assertEquals(
                     List.of(member.toString()), new NodeDiscovery(List.of(member), false, FIRST_ATTEMPT).getMembers());
-            assertEquals(
-                    List.of(),
-                    new NodeDiscovery(List.of(member), false, new JoinAttempt(true, List.of(), 0)).getMembers());
+            assertEquals(List.of(), new NodeDiscovery(List.of(member), false, new JoinAttempt(true, 0)).getMembers());
         }
     }
 
@@ -82,27 +76,11 @@ final class NodeDiscoveryIT {
         ClusterSettings settings = new ClusterSettings(
                 "test", self.host(), self.port(), List.of(self), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
         HazelcastInstance member = Hazelcast.newHazelcastInstance(HazelcastConfigFactory.create(
-                settings, AdvertisedAddress.resolve(self.host()), "session", LONG_STARTUP_WAIT, event -> {}));
+                settings, AdvertisedAddress.resolve(self.host()), "session", LONG_STARTUP_WAIT, 1));
         try {
             assertEquals(List.of(self), NodeDiscovery.withoutFrozen(List.of(self), false, 10_000));
         } finally {
             member.getLifecycleService().terminate();
         }
-    }
-
-    private static List<HostPort> nodesSeenAt(long at) throws UnknownHostException {
-        return NodeDiscovery.recentlySeen(Map.of(new Address("192.0.2.5", 5701), at), NOW);
-    }
-
-    @Test
-    void remembersCurrentAndRecentNodes() throws UnknownHostException {
-        List<HostPort> known = List.of(new HostPort("192.0.2.5", 5701));
-        assertEquals(known, nodesSeenAt(Long.MAX_VALUE));
-        assertEquals(known, nodesSeenAt(NOW - 60_000));
-    }
-
-    @Test
-    void forgetsNodesThatLeftLongAgo() throws UnknownHostException {
-        assertEquals(List.of(), nodesSeenAt(NOW - 60_001));
     }
 }

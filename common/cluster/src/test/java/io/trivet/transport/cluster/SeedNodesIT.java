@@ -114,7 +114,7 @@ final class SeedNodesIT {
         resolvesTo("127.0.0.12", "127.0.0.13");
         ClusterTestProcess three = start("n1", "127.0.0.13");
         three.await("members 2", 0);
-        assertFalse(two.hasReported("lost", mark), "a healthy process lost its session");
+        assertFalse(two.hasReported("merged", mark), "a healthy process was evicted");
 
         mark = three.mark();
         two.close();
@@ -122,7 +122,7 @@ final class SeedNodesIT {
         resolvesTo("127.0.0.13", "127.0.0.14");
         ClusterTestProcess four = start("n2", "127.0.0.14");
         four.await("members 2", 0);
-        assertFalse(three.hasReported("lost", mark), "a healthy process lost its session");
+        assertFalse(three.hasReported("merged", mark), "a healthy process was evicted");
     }
 
     @Test
@@ -140,11 +140,11 @@ final class SeedNodesIT {
         three.await("members 3", 0);
         one.await("members 3", mark);
         two.await("members 3", 0);
-        assertFalse(one.hasReported("lost", mark), "a healthy process lost its session");
-        assertFalse(two.hasReported("lost", 0), "a healthy process lost its session");
+        assertFalse(one.hasReported("merged", mark), "a healthy process was evicted");
+        assertFalse(two.hasReported("merged", 0), "a healthy process was evicted");
     }
 
-    /** The lone node learns of the others when they find it. The merge ends its session, so it must remember them. */
+    /** The lone node learns of the others when they find it. */
     @Test
     void aNodeWithoutUsableSeedsJoinsWhenOthersFindIt() throws Exception {
         resolvesTo("127.0.0.11", "127.0.0.12", "127.0.0.13");
@@ -153,8 +153,8 @@ final class SeedNodesIT {
         awaitOneCluster(one, two);
         ClusterTestProcess alone = start("n3", "127.0.0.13", "127.0.0.13");
         alone.await("members 3", 0);
-        assertFalse(one.hasReported("lost", 0), "a healthy process lost its session");
-        assertFalse(two.hasReported("lost", 0), "a healthy process lost its session");
+        assertFalse(one.hasReported("merged", 0), "a healthy process was evicted");
+        assertFalse(two.hasReported("merged", 0), "a healthy process was evicted");
     }
 
     @Test

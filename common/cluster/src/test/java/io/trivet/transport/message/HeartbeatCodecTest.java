@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.CodecFuzzing;
 import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat.Node;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
@@ -112,7 +113,8 @@ class HeartbeatCodecTest {
             leads.put(samples.partition(), samples.ballot());
             synced.put(samples.partition(), samples.natural());
         }
-        return new PartitionReport(leads, synced, samples.natural(), samples.natural(), Impairments.NONE);
+        return new PartitionReport(
+                leads, synced, samples.natural(), samples.natural(), Impairments.NONE, WorkerSet.empty());
     }
 
     private StoreReport store() {

@@ -4,9 +4,11 @@ import static io.trivet.fixture.FixedValues.BALLOT;
 import static io.trivet.fixture.FixedValues.LINEAGE;
 import static io.trivet.fixture.FixedValues.OLDER_BALLOT;
 
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
+import io.trivet.settings.HostPort;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -33,24 +35,33 @@ final class HeartbeatFormatTest {
     }
 
     @Test
-    void impairments() throws IOException {
+    void impairmentsAndGreetings() throws IOException {
         SampleFile file = new SampleFile(3, "heartbeats");
-        Impairments all = new Impairments(true, Set.of(5, 300));
-        file.add(FORMAT, "impaired", heartbeat(Heartbeat.Role.WORKER, Heartbeat.Status.HEALTHY, all));
+        Impairments all = new Impairments(true, false, Set.of(5, 300));
+        file.add(
+                FORMAT,
+                "impaired",
+                heartbeat(Heartbeat.Role.WORKER, Heartbeat.Status.HEALTHY, all, WorkerSet.of(1, 2)));
+        file.add(
+                SampleFormat.ofBuffers(BusGreeting::encode, BusGreeting::decode),
+                "greeting",
+                new BusGreeting(Optional.of(new UUID(1, 2)), "session", new HostPort("192.0.2.1", 5801)));
         file.verify();
     }
 
     private static Heartbeat heartbeat(Heartbeat.Role role, Heartbeat.Status status) {
-        return heartbeat(role, status, Impairments.NONE);
+        return heartbeat(role, status, Impairments.NONE, WorkerSet.empty());
     }
 
-    private static Heartbeat heartbeat(Heartbeat.Role role, Heartbeat.Status status, Impairments impairments) {
+    private static Heartbeat heartbeat(
+            Heartbeat.Role role, Heartbeat.Status status, Impairments impairments, WorkerSet foundSlow) {
         return new Heartbeat(
                 new Heartbeat.Node(role, "w1", "session", OptionalInt.of(3), 2, "http://w1:8000", "east", RELEASE),
                 Optional.of(new Heartbeat.Cluster(new UUID(1, 2), 1)),
                 Optional.of(LINEAGE),
                 40,
-                new Heartbeat.PartitionReport(Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8, impairments),
+                new Heartbeat.PartitionReport(
+                        Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8, impairments, foundSlow),
                 new Heartbeat.StoreReport(status, "reason", 900, 10, 11),
                 12,
                 13);

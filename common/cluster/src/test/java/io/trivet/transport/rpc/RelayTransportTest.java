@@ -173,9 +173,6 @@ class RelayTransportTest {
         cuts.clear();
         advance(1_000);
         assertEquals(0, w1.relays.relayedNodes() + w2.relays.relayedNodes());
-        assertTrue(w1.relays.wasRecentlyRelayed(w2.prefix));
-        advance(130_000);
-        assertFalse(w1.relays.wasRecentlyRelayed(w2.prefix));
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class Gateway {
         this.workers = workers;
         this.idClock = new OperationIdClock(scheduler, random);
         this.attemptTimeout = new AttemptTimeout(settings.attempts(), scheduler);
-        this.suspects = new SuspectWorkers(settings.suspicion(), scheduler);
+        this.suspects = new SuspectWorkers(settings.suspicion(), scheduler, workers::isSlow);
         this.maps = new ClusterMapCache(scheduler, workers, settings.mapFetchTimeoutMillis());
         this.router = new LeaderRouter(maps, suspects);
     }

@@ -3,17 +3,20 @@ package io.trivet.core.routing;
 import io.trivet.core.Scheduler;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * Tracks workers that keep timing out, so that later operations can bypass them without waiting. Any response clears
- * the suspicion, even a late one.
+ * the suspicion, even a late one. A slow worker stays suspect, although it responds.
  */
 final class SuspectWorkers {
     private final GatewaySettings.Suspicion settings;
     private final Scheduler scheduler;
+    private final IntPredicate isSlow;
     private final Map<Integer, TimeoutStreak> streaks = new HashMap<>();
 
-    SuspectWorkers(GatewaySettings.Suspicion settings, Scheduler scheduler) {
+    SuspectWorkers(GatewaySettings.Suspicion settings, Scheduler scheduler, IntPredicate isSlow) {
+        this.isSlow = isSlow;
         this.settings = settings;
         this.scheduler = scheduler;
     }
@@ -32,7 +35,7 @@ final class SuspectWorkers {
 
     boolean isSuspect(int worker) {
         TimeoutStreak streak = streaks.get(worker);
-        return streak != null && streak.timeouts >= settings.afterTimeouts();
+        return isSlow.test(worker) || streak != null && streak.timeouts >= settings.afterTimeouts();
     }
 
     /** Returns true once per probe interval, so that one operation tests whether the worker has recovered. */

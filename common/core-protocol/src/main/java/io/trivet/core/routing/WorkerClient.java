@@ -24,6 +24,11 @@ public interface WorkerClient {
         return false;
     }
 
+    /** Whether the worker is so much slower than the others that it should not lead. */
+    default boolean isSlow(int worker) {
+        return false;
+    }
+
     default RoundTrips roundTrips() {
         return RoundTrips.NONE;
     }

@@ -5,6 +5,8 @@ import static io.trivet.core.routing.GatewayFixture.CREATED;
 import static io.trivet.core.routing.GatewayFixture.FAILOVER_TIMEOUT;
 import static io.trivet.core.routing.GatewayFixture.PUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,15 @@ class SuspectWorkersTest {
         makeSuspect();
         fixture.send(0).notLeader(1);
         assertEquals(0, fixture.workerAskedFirst());
+    }
+
+    @Test
+    void aResponseDoesNotClearASlowWorker() {
+        SuspectWorkers suspects =
+                new SuspectWorkers(GatewaySettings.Suspicion.DEFAULTS, fixture.scheduler, worker -> worker == 0);
+        suspects.onResponse(0);
+        assertTrue(suspects.isSuspect(0));
+        assertFalse(suspects.tryProbe(0));
     }
 
     @Test
@@ -91,7 +102,8 @@ class SuspectWorkersTest {
 
     @Test
     void failoverSkipsSuspects() {
-        SuspectWorkers suspects = new SuspectWorkers(new GatewaySettings.Suspicion(1, 1_000), fixture.scheduler);
+        SuspectWorkers suspects =
+                new SuspectWorkers(new GatewaySettings.Suspicion(1, 1_000), fixture.scheduler, worker -> false);
         ClusterMapCache maps = new ClusterMapCache(fixture.scheduler, fixture, 1_000);
         maps.update(GatewayFixture.MAP);
         LeaderRouter routing = new LeaderRouter(maps, suspects);

@@ -33,7 +33,7 @@ final class LeaderProbe {
 
     /** Completes with true if a quorum has confirmed the leader in time. */
     Future<Boolean> run() {
-        if (env.client().isUnreachable(leader)) {
+        if (env.client().isUnreachable(leader) || env.client().isSlow(leader)) {
             return Future.succeededFuture(false);
         }
         Runnable giveUp = () -> stillLeading.tryComplete(false);

@@ -90,7 +90,9 @@ final class PartitionReplica {
         if (known == Rejected.NO_HINT || isPreferredInNewEpoch()) {
             return executeAsLeader(request);
         }
-        return request.failover() ? failOver(request, known) : reject(Rejected.notLeader(known));
+        // A slow worker would take every leader for silent. It still claims a partition that stays without a leader.
+        boolean mayTakeOver = request.failover() && !env.client().isSlow(env.self());
+        return mayTakeOver ? failOver(request, known) : reject(Rejected.notLeader(known));
     }
 
     /** Starts an election only if the known leader fails the probe, and no other worker has started one meanwhile. */

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
-class SessionFactoryIT {
+class FailedWriteFilterIT {
     private final BlockingQueue<Throwable> all = new LinkedBlockingQueue<>();
     private final BlockingQueue<Throwable> errors = new LinkedBlockingQueue<>();
-    private final Handler<Throwable> unhandled = SessionFactory.ignoringFailedWrites(errors::add);
+    private final Handler<Throwable> unhandled = new FailedWriteFilter(errors::add);
     private Vertx vertx;
 
     @BeforeEach
@@ -73,7 +73,7 @@ class SessionFactoryIT {
     /** Builds an exception whose stack trace passes through a session and the given class. */
     private static Throwable failedTwice(String by) {
         Throwable failure = new IllegalStateException("Promise already completed");
-        failure.setStackTrace(Stream.of(Promise.class.getName(), by, ClusterSession.class.getName())
+        failure.setStackTrace(Stream.of(Promise.class.getName(), by, ClusterBus.class.getName())
                 .map(type -> new StackTraceElement(type, "fail", "", 1))
                 .toArray(StackTraceElement[]::new));
         return failure;

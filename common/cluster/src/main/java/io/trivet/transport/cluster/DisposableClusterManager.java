@@ -1,9 +1,6 @@
 package io.trivet.transport.cluster;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.vertx.core.Completable;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import io.vertx.spi.cluster.hazelcast.impl.SubsMapHelper;
 import io.vertx.spi.cluster.hazelcast.impl.Throttling;
@@ -14,37 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster manager of one session. When the session ends, it releases what Vert.x would keep until the process
- * exits. Otherwise each rejoin would leave two threads and a whole Hazelcast instance behind.
+ * The cluster manager of one Hazelcast instance. It stops the threads that Vert.x would keep until the process exits.
+ * Otherwise each restart of Hazelcast would leave two threads and the whole instance behind.
  */
-final class SessionClusterManager extends HazelcastClusterManager {
-    private static final Logger LOG = LoggerFactory.getLogger(SessionClusterManager.class);
+final class DisposableClusterManager extends HazelcastClusterManager {
+    private static final Logger LOG = LoggerFactory.getLogger(DisposableClusterManager.class);
 
-    private VertxInternal vertx;
-
-    SessionClusterManager(HazelcastInstance hazelcast) {
+    DisposableClusterManager(HazelcastInstance hazelcast) {
         super(hazelcast);
     }
 
-    @Override
-    public void init(Vertx vertx) {
-        super.init(vertx);
-        this.vertx = (VertxInternal) vertx;
-    }
-
-    /** Ignores failures. They are expected, because Hazelcast is terminated first. */
-    @Override
-    public void leave(Completable<Void> left) {
-        super.leave((nothing, failure) -> {
-            stopThreads();
-            // Netty keeps the resolver until its event loop stops, but that loop belongs to the node.
-            vertx.nameResolver().nettyAddressResolverGroup().close();
-            left.succeed();
-        });
-    }
-
     /** The superclass stops the event executor only while Hazelcast runs, and the throttling executor never. */
-    private void stopThreads() {
+    void stopThreads() {
         stop(read(HazelcastClusterManager.class, "eventExecutor", this));
         stop(read(HazelcastClusterManager.class, "subsMapHelper", this)
                 .flatMap(helper -> read(SubsMapHelper.class, "throttling", helper))
@@ -62,7 +40,7 @@ final class SessionClusterManager extends HazelcastClusterManager {
             field.setAccessible(true);
             return Optional.ofNullable(field.get(owner));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.warn("Cannot stop a thread of the ended session. Use the version of Vert.x that Trivet ships.", e);
+            LOG.warn("Cannot stop a thread of the cluster manager. Use the version of Vert.x that Trivet ships.", e);
             return Optional.empty();
         }
     }

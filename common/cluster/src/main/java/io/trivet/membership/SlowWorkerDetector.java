@@ -1,0 +1,187 @@
+package io.trivet.membership;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
+import io.trivet.transport.message.Heartbeat;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds workers that answer, but much more slowly than the others, for example because they lose packets or lack CPU.
+ *
+ * <p>Each worker pings all others at the same moment, and names in its heartbeat those that were often late. A worker
+ * counts as slow only if most other workers name it. So one bad link blames nobody, and neither does a slow cluster.
+ */
+final class SlowWorkerDetector {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowWorkerDetector.class);
+
+    private static final long ROUND_MILLIS = 500;
+    private static final long ALERT_ROUND_MILLIS = 100;
+    private static final long COUNT_MILLIS = 250;
+
+    /** A ping is late if it takes this much longer than a multiple of the round's median. TCP resends after 200 ms. */
+    private static final long LATE_MILLIS = 150;
+
+    private static final int MEDIAN_FACTOR = 5;
+
+    /** One pause causes at most three late pings, because a round waits this long, and silent workers get no ping. */
+    private static final long MAX_WAIT_MILLIS = 750;
+
+    /** A worker that is silent for this long is paused or cut off. Its earlier late pings have that one cause. */
+    private static final long OUTAGE_MILLIS = 3_500;
+
+    private static final int LATE_PINGS = 4;
+    private static final long WINDOW_MILLIS = 5_000;
+
+    /** A new process is slow until Java has compiled its code, and its distance is not measured yet. */
+    static final long WARM_UP_MILLIS = 30_000;
+
+    static final long FIRST_CALM_MILLIS = 10_000;
+    private static final long MAX_CALM_MILLIS = 600_000;
+
+    /** The slow worker itself gets heartbeats late, and must not forget the verdict meanwhile. */
+    private static final long MAX_HEARTBEAT_AGE_MILLIS = 10_000;
+
+    private final NodeList nodeList;
+    private final Scheduler scheduler;
+    private final Function<NodeInfo, Future<?>> ping;
+    private final Supplier<Optional<Heartbeat>> ownHeartbeat;
+    private final Map<String, History> bySession = new HashMap<>();
+
+    /** The late pings of one worker. Its calm time doubles with each relapse. */
+    private static final class History {
+        private final Deque<Long> lateAt = new ArrayDeque<>();
+        private long slowUntil = Long.MIN_VALUE / 2;
+        private long calmMillis;
+
+        void record(boolean late, long now) {
+            lateAt.removeIf(at -> now - at > WINDOW_MILLIS);
+            if (!late) {
+                return;
+            }
+            lateAt.add(now);
+            if (now < slowUntil && lateAt.size() > 1) {
+                slowUntil = now + calmMillis;
+            } else if (lateAt.size() >= LATE_PINGS) {
+                boolean relapse = now - slowUntil < MAX_CALM_MILLIS;
+                calmMillis = relapse ? Math.min(MAX_CALM_MILLIS, 2 * calmMillis) : FIRST_CALM_MILLIS;
+                slowUntil = now + calmMillis;
+            }
+        }
+    }
+
+    SlowWorkerDetector(
+            NodeList nodeList,
+            Scheduler scheduler,
+            Function<NodeInfo, Future<?>> ping,
+            Supplier<Optional<Heartbeat>> ownHeartbeat) {
+        this.nodeList = nodeList;
+        this.scheduler = scheduler;
+        this.ping = ping;
+        this.ownHeartbeat = ownHeartbeat;
+    }
+
+    void start() {
+        pingAll();
+        countVotes();
+    }
+
+    private void pingAll() {
+        List<NodeInfo> others = workersToPing();
+        List<Future<Long>> delays = others.stream().map(this::measureDelay).toList();
+        Future.all(delays).onSuccess(measured -> {
+            record(others, measured.list());
+            boolean undecided =
+                    others.stream().anyMatch(node -> !history(node).lateAt.isEmpty() && !findsSlow(node));
+            scheduler.schedule(undecided ? ALERT_ROUND_MILLIS : ROUND_MILLIS, this::pingAll);
+        });
+    }
+
+    /** Only workers judge, and only once their heartbeats may carry the result. */
+    private List<NodeInfo> workersToPing() {
+        return ownHeartbeat.get().stream()
+                .filter(own -> own.node().number().isPresent())
+                .filter(own -> own.cluster().orElseThrow().version() >= Release.THIRD_CLUSTER_VERSION)
+                .flatMap(own -> workers().stream()
+                        .filter(node -> !node.session().equals(own.node().session())))
+                .filter(node -> !nodeList.isSilent(node))
+                .toList();
+    }
+
+    private Future<Long> measureDelay(NodeInfo node) {
+        long distanceMillis = nodeList.roundTrips().millisTo(numberOf(node));
+        long dueAt = scheduler.nowMillis() + distanceMillis;
+        return Future.any(ping.apply(node), scheduler.delay(distanceMillis + MAX_WAIT_MILLIS))
+                .map(ended -> Math.max(0, scheduler.nowMillis() - dueAt));
+    }
+
+    private void record(List<NodeInfo> pinged, List<Long> delays) {
+        long now = scheduler.nowMillis();
+        List<Long> sorted = delays.stream().sorted().toList();
+        for (int i = 0; i < pinged.size(); i++) {
+            NodeInfo node = pinged.get(i);
+            boolean late = delays.get(i) > LATE_MILLIS + MEDIAN_FACTOR * sorted.get((sorted.size() - 1) / 2);
+            history(node).record(late && now - node.firstSeenMillis() > WARM_UP_MILLIS, now);
+        }
+        workers().stream()
+                .filter(node -> nodeList.heartbeatAgeMillis(node) > OUTAGE_MILLIS)
+                .forEach(node -> history(node).lateAt.clear());
+        bySession
+                .keySet()
+                .removeIf(session -> nodeList.snapshot().bySession(session).isEmpty());
+    }
+
+    private void countVotes() {
+        scheduler.schedule(COUNT_MILLIS, this::countVotes);
+        List<NodeInfo> workers = workers();
+        WorkerSet foundSlow = WorkerSet.empty();
+        WorkerSet slow = WorkerSet.empty();
+        for (NodeInfo node : workers) {
+            int number = numberOf(node);
+            long votes = workers.stream()
+                    .filter(other -> other.heartbeat().partitions().foundSlow().contains(number))
+                    .count();
+            boolean isSlow = votes > Math.max(1, (workers.size() - 1) / 2);
+            if (isSlow && !nodeList.isSlow(number)) {
+                LOG.warn(
+                        "{} answers much more slowly than the other workers, so they take over its partitions."
+                                + " Check its network and its CPU.",
+                        node.name());
+            } else if (!isSlow && nodeList.isSlow(number)) {
+                LOG.info("{} no longer counts as slow, and may lead again", node.name());
+            }
+            foundSlow = findsSlow(node) ? foundSlow.with(number) : foundSlow;
+            slow = isSlow ? slow.with(number) : slow;
+        }
+        nodeList.setSlowWorkers(foundSlow, slow);
+    }
+
+    private boolean findsSlow(NodeInfo node) {
+        return scheduler.nowMillis() < history(node).slowUntil;
+    }
+
+    private History history(NodeInfo node) {
+        return bySession.computeIfAbsent(node.session(), first -> new History());
+    }
+
+    private List<NodeInfo> workers() {
+        return nodeList.snapshot().nodes().stream()
+                .filter(node -> node.heartbeat().node().number().isPresent())
+                .filter(node -> nodeList.heartbeatAgeMillis(node) <= MAX_HEARTBEAT_AGE_MILLIS)
+                .toList();
+    }
+
+    private static int numberOf(NodeInfo worker) {
+        return worker.heartbeat().node().number().orElseThrow();
+    }
+}
