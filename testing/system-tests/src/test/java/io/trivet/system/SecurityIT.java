@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.auth.StoredToken;
 import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.local.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.attack.NodeAttacks;
@@ -85,6 +86,8 @@ class SecurityIT {
             fixture.cluster().nodes().forEach(load::start);
             assertServed("Started the clients");
 
+            Waits.awaitInCluster(() -> metricOfEachNode("cluster_hazelcast_members").stream()
+                    .allMatch(members -> members == nodes.size()));
             List<Long> joins = metricOfEachNode("cluster_joins_total");
             refuseRequestsWithoutCredentials();
             attack(nodes.get(1));

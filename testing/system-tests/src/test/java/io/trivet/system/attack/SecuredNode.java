@@ -1,5 +1,6 @@
 package io.trivet.system.attack;
 
+import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.system.cluster.LocalTestCluster;
@@ -30,7 +31,7 @@ public record SecuredNode(NodeUnderTest node, int busPort, Path data) {
 
     private static final int CLUSTER_PORT_OFFSET = 10_000;
     private static final int TIMEOUT_MILLIS = (int) UnretriedLoad.TIMEOUT.toMillis();
-    private static final Pattern SESSION = Pattern.compile("SessionSupervisor .* session=(\\S+)");
+    private static final Pattern SESSION = Pattern.compile("HazelcastMember .* session=(\\S+)");
 
     /** Chooses an event bus port for each node, above the cluster ports. */
     public static List<SecuredNode> allOf(LocalTestCluster cluster) {
@@ -105,6 +106,8 @@ public record SecuredNode(NodeUnderTest node, int busPort, Path data) {
 
     /** Returns the event bus address at which the node's current session receives requests. */
     String rpcAddress() {
+        // A node can be ready before Hazelcast has joined.
+        Waits.awaitInCluster(() -> SESSION.matcher(read("log")).find());
         String session = SESSION.matcher(read("log"))
                 .results()
                 .reduce((earlier, later) -> later)
