@@ -25,6 +25,7 @@ record FailedWriteFilter(Consumer<Throwable> onError) implements Handler<Throwab
                 && trace[0].getClassName().equals(Promise.class.getName())
                 && trace[0].getMethodName().equals("fail")
                 && (hasFrame(trace, "io.vertx.core.eventbus.impl.clustered.OutboundConnection")
+                        || hasFrame(trace, "io.vertx.core.net.impl.DelegatingChannelPromise")
                         || !hasFrame(trace, "io.trivet."));
     }
 

@@ -212,6 +212,8 @@ final class ClusterConnectionIT {
         assertEquals(HELLO, next(news));
         awaitInCluster(() -> one.counters().joins().sum() > 1 && one.memberCount() == 2);
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
+        // Each of the few blocking threads of Vert.x keeps the last instance that it has called, in a thread-local.
+        await(Future.all(one.stop(local), two.stop(local)));
         awaitInCluster(() -> {
             System.gc();
             return instances.stream().allMatch(instance -> instance.refersTo(null));
