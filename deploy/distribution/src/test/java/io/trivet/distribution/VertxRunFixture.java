@@ -42,10 +42,10 @@ abstract class VertxRunFixture {
         postgres.close();
     }
 
-    void startBoth(String... options) throws IOException {
+    void startBoth() throws IOException {
         // A list with one element may be written without brackets.
-        run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"), options);
-        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()).put("AUDIT_FILE", "stdout"), options);
+        run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"));
+        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()).put("AUDIT_FILE", "stdout"));
     }
 
     void run(String verticle, JsonObject settings, String... options) throws IOException {

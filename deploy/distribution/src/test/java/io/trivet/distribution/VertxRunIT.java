@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.local.SingleWorkerCluster;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnection;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -57,10 +60,19 @@ class VertxRunIT extends VertxRunFixture {
 
     @Test
     void acceptsTheClusterOptionsOfVertx() throws Exception {
-        startBoth("-cluster", "-cluster-host", "localhost", "--cluster-port=0");
+        int busPort = SingleWorkerCluster.onFreePorts().httpPort(0);
+        run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"), "-cluster");
+        JsonObject overridden = cluster.worker(postgres.access()).put("CLUSTER_HOST", "192.0.2.1");
+        run(
+                "io.trivet.worker.WorkerVerticle",
+                overridden,
+                "-cluster",
+                "-cluster-host",
+                "127.0.0.1",
+                "--cluster-port=" + busPort);
 
         awaitReady(1);
-        assertTrue(log("w1").contains("CLUSTER_HOST=localhost"), log("w1"));
+        new Socket("127.0.0.1", busPort).close();
     }
 
     @Test

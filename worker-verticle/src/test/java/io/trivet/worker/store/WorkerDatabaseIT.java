@@ -17,6 +17,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.StoredUsers;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.worker.store.StoreException.Kind;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
 import io.vertx.core.Future;
@@ -157,7 +158,13 @@ class WorkerDatabaseIT {
         PartitionConfig config = PartitionConfig.of(1, WorkerSet.of(1));
         WorkerInfo worker = new WorkerInfo(1, OTHER, "w1", 3, 100, WorkerInfo.State.ACTIVE, "http://here", "zone");
         return new ClusterMap(
-                new ClusterMap.Header(1, new UUID(1, 1), version, ClusterPolicy.of(1), 2, ClusterMap.NEVER_RECOVERED),
+                new ClusterMap.Header(
+                        Release.OWN.lowest(),
+                        new UUID(1, 1),
+                        version,
+                        ClusterPolicy.of(1),
+                        2,
+                        ClusterMap.NEVER_RECOVERED),
                 List.of(worker),
                 List.of(new ClusterMap.Assignment(config, 1)),
                 config,
