@@ -98,7 +98,7 @@ class ReconnectIT {
         List<String> requests = List.of(
                 "POST /v1/txn {'operations':[{'op':'increment','key':'" + key + "'},{'op':'increment','key':'sum'}]}",
                 "GET /v1/kv?prefix=round",
-                "PUT /v1/locks/held?lease=10m&lease_id=" + lease);
+                "PUT /v1/locks/held?lease_id=" + lease);
         TimedWait.untilPromptly(
                 situation,
                 LIMIT,
