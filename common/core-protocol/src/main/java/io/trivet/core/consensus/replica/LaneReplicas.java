@@ -65,7 +65,13 @@ public final class LaneReplicas {
     }
 
     private PartitionReplica replica(int partition, AcceptorState recovered) {
-        return new PartitionReplica(partition, env, storage, lane, recovered);
+        PartitionReplica created = new PartitionReplica(partition, env, storage, lane, recovered);
+        if (closed) {
+            // A storage call can fail at once, and so close the lane in the middle of a new map. This replica would
+            // then lead beside the one of the next connection, under the same ballot.
+            created.close("the lane is closed");
+        }
+        return created;
     }
 
     /** Handles a request from a leader or another replica. Fails if the storage is lost. */

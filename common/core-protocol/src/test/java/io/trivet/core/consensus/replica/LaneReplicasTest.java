@@ -142,6 +142,17 @@ class LaneReplicasTest {
     }
 
     @Test
+    void aLaneThatClosesInTheMiddleOfAMapLeadsNothing() {
+        cluster.openWithoutMap();
+        cluster.storage.fail();
+        ClusterMap map = ConsensusFixtures.map(SELF);
+
+        cluster.replica().applyMap(map.withMapVoters(map.mapVoters().withNextEpoch()));
+
+        assertNeverLeadsAgain();
+    }
+
+    @Test
     void aClosedReplicaLeadsNothing() {
         cluster.open(SELF);
         cluster.replica().tryToLead(P);

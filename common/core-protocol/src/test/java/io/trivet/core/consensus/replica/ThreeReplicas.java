@@ -33,8 +33,13 @@ final class ThreeReplicas {
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
 
-    /** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
-    void open(int preferredLeader) {
+    void open(int preferredLeader)  {
+openWithoutMap();
+replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
+}
+
+/** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
+ void openWithoutMap() {
         StallDetectingStorage monitored =
                 new StallDetectingStorage(storage, scheduler, () -> 1_000, new StallDetectingStorage.Listener() {
                     @Override
@@ -56,7 +61,7 @@ final class ThreeReplicas {
                     other,
                     LaneReplicas.open(environment(other), memory, p -> true).result());
         }
-        replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
+        
     }
 
     private ReplicaEnvironment environment(int self) {
