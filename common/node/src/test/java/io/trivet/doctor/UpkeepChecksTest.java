@@ -72,7 +72,7 @@ final class UpkeepChecksTest {
                 List.of(w1.status, w2.status),
                 Optional.empty(),
                 Optional.empty(),
-                Map.of("w1", facts, "w2", facts),
+                new TreeMap<>(Map.of("w1", facts, "w2", facts)),
                 Optional.empty(),
                 new TreeMap<>(Map.of("w1", w1.inventory(), "w2", w2.inventory())),
                 NOW);

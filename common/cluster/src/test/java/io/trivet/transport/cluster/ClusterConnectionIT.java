@@ -1,5 +1,7 @@
 package io.trivet.transport.cluster;
 
+import io.trivet.transport.message.EventBusAddresses;
+import java.util.stream.Stream;
 import static io.trivet.fixture.Waits.await;
 import static io.trivet.fixture.Waits.awaitInCluster;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -210,7 +212,12 @@ final class ClusterConnectionIT {
         one.publish("news", HELLO);
 
         assertEquals(HELLO, next(news));
-        awaitInCluster(() -> one.counters().joins().sum() > 1 && one.memberCount() == 2);
+        awaitInCluster(() -> Stream.of(one, two)
+ .allMatch(node -> node.counters().joins().sum() > 1 && node.memberCount() == 2));
+ // A node refers to its old instance until it has registered in the new one.
+ MultiMap<String, Object> registrations =
+                Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
+ awaitInCluster(() -> registrations.valueCount(EventBusAddresses.GREETINGS) == 2);
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
         // Each of the few blocking threads of Vert.x keeps the last instance that it has called, in a thread-local.
         await(Future.all(one.stop(local), two.stop(local)));
