@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +49,7 @@ final class ClusterMapManager {
 
     private final ClusterMapTracker maps;
     private final ClusterTransport transport;
-    private final Supplier<Optional<String>> session;
+    private final String session;
     private final Scheduler scheduler;
     private final WorkerDiscovery discovery;
     private final ClusterBootstrap bootstrap;
@@ -65,13 +64,10 @@ final class ClusterMapManager {
     private boolean changing;
     private boolean stopped;
 
-    /**
-     * @param session supplies this node's session id while it is in the cluster
-     */
     ClusterMapManager(
             ClusterMapTracker maps,
             ClusterTransport transport,
-            Supplier<Optional<String>> session,
+            String session,
             Scheduler scheduler,
             WorkerDiscovery discovery,
             ClusterBootstrap bootstrap,
@@ -111,7 +107,7 @@ final class ClusterMapManager {
         }
         scheduler.schedule(candidacy.jittered(TICK_MILLIS), this::tick);
         replicatedMap = replicatedMap.filter(current -> !current.leadership().hasEnded());
-        if (!candidacy.isActive(discovery, session.get())) {
+        if (!candidacy.isActive(discovery, session)) {
             replicatedMap.ifPresent(current -> current.resign("another controller is active"));
         } else if (replicatedMap.isEmpty()) {
             tryToLead();

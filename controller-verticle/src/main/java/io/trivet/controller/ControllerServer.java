@@ -28,7 +28,7 @@ final class ControllerServer implements NodeServer, LineageSource {
     private static final StoreReport LEFT = new StoreReport(Heartbeat.Status.LEAVING, "", 0, 0, 0);
 
     private final VertxScheduler scheduler;
-    private final ProcessExit processExit;
+
     private final ClusterMembership membership;
     private final GatewayServer server;
     private final Controller controller;
@@ -37,7 +37,7 @@ final class ControllerServer implements NodeServer, LineageSource {
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
         this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
-        this.processExit = processExit;
+
         this.membership = new ClusterMembership(
                 vertx,
                 scheduler,
@@ -75,7 +75,7 @@ final class ControllerServer implements NodeServer, LineageSource {
     /** After any other failed start, a supervisor starts the controller again. */
     private void exitIfPermanent(Throwable cause) {
         if (cause instanceof JoinFailedException failure && failure.isPermanent()) {
-            processExit.exit(ProcessExit.NEEDS_OPERATOR, failure.getMessage());
+            membership.onFailed(failure);
         }
     }
 

@@ -12,7 +12,6 @@ import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ControllerCandidacyTest {
@@ -39,7 +38,7 @@ final class ControllerCandidacyTest {
         }
 
         private void check() {
-            boolean now = candidacy.isActive(discovery, node.sessionIfAny());
+            boolean now = candidacy.isActive(discovery, node.session());
             if (now != active) {
                 roleChanges.add(now);
             }
@@ -139,13 +138,5 @@ final class ControllerCandidacyTest {
         first.node.freeze(3_000);
         network.advance(2_900);
         assertEquals(1, first.candidacy.eligibleForMillis());
-    }
-
-    @Test
-    void aControllerWithoutASessionIsNotActive() {
-        Candidate alone = new Candidate("c1", 0);
-        network.advance(2_000);
-        assertTrue(alone.active);
-        assertFalse(alone.candidacy.isActive(alone.discovery, Optional.empty()));
     }
 }

@@ -50,7 +50,7 @@ final class ControllerFixture {
             MapMaintenance maintenance = new MapMaintenance(
                     discovery, availability, new Planner.Settings(3, 4), node.scheduler()::nowMillis);
             mapManager = new ClusterMapManager(
-                    maps, node, node::sessionIfAny, node.scheduler(), discovery, bootstrap, maintenance, candidacy);
+                    maps, node, node.session(), node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
             mapManager.start(exits::add);
         }

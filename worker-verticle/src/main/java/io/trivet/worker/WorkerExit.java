@@ -5,8 +5,6 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ProcessExit;
 import io.trivet.postgres.PostgresException;
 import io.trivet.server.NodeMain;
-import io.trivet.transport.cluster.ClusterConnection;
-import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.worker.store.StoreException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -52,12 +50,6 @@ public record WorkerExit(ProcessExit process) {
                 "the database in " + dataDir
                         + " was deleted or replaced while this worker ran. Check that the disk is mounted, and start"
                         + " the worker. If the directory is empty, the other workers then refill it.");
-    }
-
-    void joinFailed(Throwable cause) {
-        boolean retryable = cause instanceof JoinFailedException failure && !failure.isPermanent();
-        process.exit(
-                retryable ? ClusterConnection.JOIN_FAILED_EXIT_CODE : ProcessExit.NEEDS_OPERATOR, messageOf(cause));
     }
 
     void storeFailed(StoreException failure) {

@@ -20,7 +20,7 @@ final class WorkerExitTest {
     @Test
     void reportsTheClassOfAnExceptionWithoutMessage() {
         exit.fatalError(new IllegalStateException());
-        exit.joinFailed(new IllegalStateException("no such host"));
+        exit.fatalError(new IllegalStateException("no such host"));
         assertEquals(List.of("java.lang.IllegalStateException", "no such host"), messages);
         assertEquals(List.of(ProcessExit.NEEDS_OPERATOR, ProcessExit.NEEDS_OPERATOR), codes);
     }

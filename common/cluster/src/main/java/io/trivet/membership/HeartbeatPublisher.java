@@ -20,7 +20,7 @@ final class HeartbeatPublisher {
     private final ClusterTransport transport;
     private final NodeList nodeList;
     private final Scheduler scheduler;
-    private Supplier<Optional<Heartbeat>> source = Optional::empty;
+    private Optional<Supplier<Heartbeat>> source = Optional.empty();
 
     HeartbeatPublisher(ClusterTransport transport, NodeList nodeList, Scheduler scheduler) {
         this.transport = transport;
@@ -28,19 +28,16 @@ final class HeartbeatPublisher {
         this.scheduler = scheduler;
     }
 
-    /**
-     * @param heartbeat supplies the next heartbeat, or nothing while this node has no session
-     */
-    void start(Supplier<Optional<Heartbeat>> heartbeat) {
+    void start(Supplier<Heartbeat> heartbeat) {
         // Schedule first, so that an exception does not stop the heartbeats for good.
         scheduler.schedule(INTERVAL_MILLIS, () -> start(heartbeat));
-        source = heartbeat;
+        source = Optional.of(heartbeat);
         publishNow();
     }
 
     /** Does nothing before {@link #start}. */
     void publishNow() {
-        source.get().ifPresent(this::publish);
+        source.map(Supplier::get).ifPresent(this::publish);
     }
 
     private void publish(Heartbeat heartbeat) {

@@ -8,6 +8,9 @@ public interface ProcessExit {
     /** The exit code for failures that a restart does not fix. */
     int NEEDS_OPERATOR = 3;
 
+    /** The exit code of a node that cannot join the cluster. The process supervisor should restart the node. */
+    int JOIN_FAILED = 42;
+
     void exit(int exitCode, String reason);
 
     /** Logs the reason and halts the JVM. Shutdown hooks are skipped, because the node must not send anything more. */

@@ -9,7 +9,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the heartbeats of a controller. Only direct messages reach the two workers in this setup. */
@@ -19,7 +18,7 @@ final class HeartbeatPublisherTest {
     private final InMemoryNode one = network.addNode("w1", 0);
     private final InMemoryNode two = network.addNode("w2", 0);
     private final List<String> reached = new ArrayList<>();
-    private Optional<Heartbeat> own = Optional.of(MembershipSamples.controller(localNode, "c1", 0));
+    private final Heartbeat own = MembershipSamples.controller(localNode, "c1", 0);
 
     HeartbeatPublisherTest() {
         network.open(one.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w1 " + name(body)));
@@ -39,7 +38,7 @@ final class HeartbeatPublisherTest {
     @Test
     void sendsDirectlyToEveryLiveNode() {
         receiveHeartbeat(one, 1);
-        localNode.nodeList().onHeartbeat(own.orElseThrow());
+        localNode.nodeList().onHeartbeat(own);
         network.advance(600);
         assertEquals(List.of("w1 c1"), reached, "neither unknown nodes nor the sender get a heartbeat");
         receiveHeartbeat(two, 2);
@@ -70,11 +69,8 @@ final class HeartbeatPublisherTest {
     }
 
     @Test
-    void publishesOnlyWhileThereIsASession() {
+    void publishesTwiceASecond() {
         network.advance(1_100);
         assertEquals(3, localNode.published().size());
-        own = Optional.empty();
-        network.advance(2_000);
-        assertEquals(3, localNode.published().size(), "no heartbeats without a session");
     }
 }

@@ -14,7 +14,6 @@ import io.trivet.transport.rpc.RpcLimits;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A test node with real RPC endpoints and a real node list. */
@@ -25,8 +24,7 @@ public final class InMemoryNode implements ClusterTransport {
     private final InMemoryNetwork network;
     private final String name;
     private final SimScheduler scheduler;
-    private final RpcEndpointRegistry endpoints =
-            new RpcEndpointRegistry(this, RpcLimits.DEFAULT, MemoryBudget.ofHeap());
+    private final RpcEndpointRegistry endpoints;
     private final NodeList nodeList;
     private final List<Buffer> published = new ArrayList<>();
     private boolean connected = true;
@@ -36,15 +34,11 @@ public final class InMemoryNode implements ClusterTransport {
         this.name = name;
         this.scheduler = new SimScheduler(network.virtualTime(), clock, SimWallClock.exact());
         this.nodeList = new NodeList(scheduler::nowMillis, SILENT_AFTER_MILLIS, this::onNodeLeft);
-        endpoints.onSessionStarted(name, session());
+        this.endpoints = new RpcEndpointRegistry(address(""), this, RpcLimits.DEFAULT, MemoryBudget.ofHeap());
     }
 
     public String session() {
         return "session-of-" + name;
-    }
-
-    public Optional<String> sessionIfAny() {
-        return connected ? Optional.of(session()) : Optional.empty();
     }
 
     public String address(String endpoint) {
@@ -85,7 +79,6 @@ public final class InMemoryNode implements ClusterTransport {
 
     public void leave() {
         connected = false;
-        endpoints.onSessionEnded();
     }
 
     @Override

@@ -125,7 +125,7 @@ final class ClusterStateView implements ClusterInfo {
                 .isPresent();
     }
 
-    /** The detector also counts a worker that is shutting down, and this worker while it has no session. Both vote. */
+    /** The detector also counts a worker that is shutting down, and this worker before it has joined. Both vote. */
     private boolean canVote(int worker) {
         return nodeList.snapshot()
                 .worker(worker)

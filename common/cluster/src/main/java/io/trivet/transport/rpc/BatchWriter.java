@@ -4,7 +4,6 @@ import io.trivet.core.data.ByteWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Collects the messages for one address: as objects within a node, and as bytes between nodes. */
 interface BatchWriter {
@@ -123,14 +122,13 @@ interface BatchWriter {
         @Override
         public boolean send() {
             queue.release(messages.length());
-            Optional<MessageBatch.Sender> self = endpoint.remoteSender();
+            MessageBatch.Sender self = endpoint.remoteSender();
             boolean sent = false;
             for (Section section : sections) {
-                sent |= self.isPresent()
-                        && queue.send(
-                                self.get().address(),
-                                MessageBatchCodec.encode(
-                                        self.get(), createdAt, section.count, messages, section.start, section.length));
+                sent |= queue.send(
+                        self.address(),
+                        MessageBatchCodec.encode(
+                                self, createdAt, section.count, messages, section.start, section.length));
             }
             endpoint.spareBuffers().giveBack(messages);
             return sent;

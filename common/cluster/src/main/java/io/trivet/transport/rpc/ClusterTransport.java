@@ -2,12 +2,12 @@ package io.trivet.transport.rpc;
 
 import io.vertx.core.buffer.Buffer;
 
-/** Sends bytes to other nodes over the event bus of the current session. Any thread may send and publish. */
+/** Sends bytes to other nodes over the event bus. Any thread may send and publish. */
 public interface ClusterTransport {
     /**
      * Sends a message with at-most-once delivery.
      *
-     * @return false if there is no session, in which case the message has certainly not left this node
+     * @return false if this node is not in the cluster, so the message has certainly not left this node
      */
     boolean send(String address, Buffer batch);
 
@@ -27,6 +27,6 @@ public interface ClusterTransport {
     /** Reports an address that has not answered in time, so that another route can be tried. Main event loop only. */
     default void suspect(String address) {}
 
-    /** Sends a message to all subscribers, including this node. Without a session the message is dropped. */
+    /** Sends a message to all subscribers, including this node. Before the join, the message is dropped. */
     void publish(String topic, Buffer body);
 }

@@ -276,7 +276,7 @@ public final class RpcEndpoint {
         return new MessageBatch.Sender(EventBusAddresses.local(name), MessageBatch.SenderState.NONE);
     }
 
-    Optional<MessageBatch.Sender> remoteSender() {
-        return registry.address(name).map(address -> new MessageBatch.Sender(address, senderState.get()));
+    MessageBatch.Sender remoteSender() {
+        return new MessageBatch.Sender(registry.address(name), senderState.get());
     }
 }

@@ -7,21 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Holds all RPC endpoints of a node, and the session through which they reach other nodes. Messages within the node are
- * never encoded and need no session. This class is thread-safe.
- */
+/** Holds all RPC endpoints of a node. Messages within the node are never encoded. This class is thread-safe. */
 public final class RpcEndpointRegistry {
     private final ClusterTransport transport;
     private final RpcLimits limits;
     private final MemoryBudget memory;
     private final Map<String, RpcEndpoint> endpoints = new ConcurrentHashMap<>();
-    private volatile Optional<String> sessionPrefix = Optional.empty();
+    private final String sessionPrefix;
 
-    public RpcEndpointRegistry(ClusterTransport transport, RpcLimits limits, MemoryBudget memory) {
+    public RpcEndpointRegistry(
+            String sessionPrefix, ClusterTransport transport, RpcLimits limits, MemoryBudget memory) {
+        this.sessionPrefix = sessionPrefix;
         this.memory = memory;
         this.transport = transport;
         this.limits = limits;
@@ -47,37 +45,24 @@ public final class RpcEndpointRegistry {
         return endpoint;
     }
 
-    /** Call this once the new session can receive messages. */
-    public void onSessionStarted(String node, String newSession) {
-        sessionPrefix = Optional.of(EventBusAddresses.sessionPrefix(node, newSession));
-    }
-
-    /** Fails all pending remote requests, because responses to the old session cannot arrive. */
-    public void onSessionEnded() {
-        sessionPrefix = Optional.empty();
-        forgetAll(address -> true);
-    }
-
     /** Fails the pending requests to another node's session that has ended. */
     public void forgetSession(String node, String remoteSession) {
         String prefix = EventBusAddresses.sessionPrefix(node, remoteSession);
-        forgetAll(address -> address.startsWith(prefix));
+        for (RpcEndpoint endpoint : endpoints.values()) {
+            endpoint.loop().execute(() -> endpoint.forgetAll(address -> address.startsWith(prefix)));
+        }
     }
 
-    private void forgetAll(Predicate<String> addresses) {
-        endpoints.values().forEach(endpoint -> endpoint.loop().execute(() -> endpoint.forgetAll(addresses)));
-    }
-
-    /** Returns the address at which other nodes reach an endpoint, or empty without a session. */
-    public Optional<String> address(String endpoint) {
-        return sessionPrefix.map(prefix -> prefix + endpoint);
+    /** Returns the address at which other nodes reach an endpoint. */
+    String address(String endpoint) {
+        return sessionPrefix + endpoint;
     }
 
     Optional<RpcEndpoint> findLocal(String address) {
         if (EventBusAddresses.isLocal(address)) {
             return Optional.ofNullable(endpoints.get(EventBusAddresses.localEndpointName(address)));
         }
-        return sessionPrefix
+        return Optional.of(sessionPrefix)
                 .filter(address::startsWith)
                 .map(prefix -> endpoints.get(address.substring(prefix.length())));
     }

@@ -18,6 +18,7 @@ import io.trivet.fixture.Waits;
 import io.trivet.settings.HostPort;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.transport.cluster.ClusterAttacker.Request;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -85,8 +86,8 @@ class ClusterAttackIT {
         Waits.awaitInCluster(() -> victim.memberCount() == 2 && sender.memberCount() == 2);
         vertx.setPeriodic(20, timer -> {
             SENT.addAndGet(2);
-            victim.address("traffic").ifPresent(address -> sender.send(address, GENUINE));
-            sender.address("traffic").ifPresent(address -> victim.send(address, GENUINE));
+            sender.send(EventBusAddresses.remote("victim", victim.session(), "traffic"), GENUINE);
+            victim.send(EventBusAddresses.remote("sender", sender.session(), "traffic"), GENUINE);
         });
     }
 

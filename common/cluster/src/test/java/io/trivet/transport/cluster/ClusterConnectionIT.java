@@ -1,7 +1,5 @@
 package io.trivet.transport.cluster;
 
-import io.trivet.transport.message.EventBusAddresses;
-import java.util.stream.Stream;
 import static io.trivet.fixture.Waits.await;
 import static io.trivet.fixture.Waits.awaitInCluster;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -18,6 +16,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.multimap.MultiMap;
 import io.trivet.settings.HostPort;
+import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,7 +132,7 @@ final class ClusterConnectionIT {
         ClusterConnection receiver = connection(1, new RecordingListener());
         BlockingQueue<Buffer> endpoint = listen(receiver, "main");
         startBoth(sender, receiver);
-        String address = receiver.address("main").orElseThrow();
+        String address = EventBusAddresses.remote("n1", receiver.session(), "main");
         MultiMap<String, Object> registrations =
                 Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
         awaitInCluster(() -> registrations.containsKey(address));
@@ -212,12 +212,12 @@ final class ClusterConnectionIT {
         one.publish("news", HELLO);
 
         assertEquals(HELLO, next(news));
-        awaitInCluster(() -> Stream.of(one, two)
- .allMatch(node -> node.counters().joins().sum() > 1 && node.memberCount() == 2));
- // A node refers to its old instance until it has registered in the new one.
- MultiMap<String, Object> registrations =
+        awaitInCluster(() ->
+                Stream.of(one, two).allMatch(node -> node.counters().joins().sum() > 1 && node.memberCount() == 2));
+        // A node refers to its old instance until it has registered in the new one.
+        MultiMap<String, Object> registrations =
                 Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
- awaitInCluster(() -> registrations.valueCount(EventBusAddresses.GREETINGS) == 2);
+        awaitInCluster(() -> registrations.valueCount(EventBusAddresses.GREETINGS) == 2);
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
         // Each of the few blocking threads of Vert.x keeps the last instance that it has called, in a thread-local.
         await(Future.all(one.stop(local), two.stop(local)));
@@ -235,8 +235,7 @@ final class ClusterConnectionIT {
         assertTrue(connection.send("anywhere", HELLO));
         await(connection.stop(local));
         assertFalse(connection.send("anywhere", HELLO));
-        assertTrue(connection.session().isEmpty());
-        assertTrue(connection.address("main").isEmpty());
+        assertFalse(connection.isJoined());
     }
 
     @Test
@@ -246,7 +245,7 @@ final class ClusterConnectionIT {
         await(watching.start(local));
         ClusterConnection other = connection(1, new RecordingListener());
         await(other.start(local));
-        String session = other.session().orElseThrow();
+        String session = other.session();
         // The connection must have answered its first ping.
         awaitGreetings(watching, 10);
         await(other.stop(local));
@@ -278,7 +277,7 @@ final class ClusterConnectionIT {
         ClusterConnection receiver = connection(1, new RecordingListener());
         BlockingQueue<Buffer> endpoint = listen(receiver, "main");
         startBoth(sender, receiver);
-        String address = receiver.address("main").orElseThrow();
+        String address = EventBusAddresses.remote("n1", receiver.session(), "main");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         log.start();

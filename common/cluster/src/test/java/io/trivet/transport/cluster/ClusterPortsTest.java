@@ -37,14 +37,12 @@ class ClusterPortsTest {
     private final List<Socket> sockets = new ArrayList<>();
 
     static class NoListener implements ClusterConnection.Listener {
-        @Override
-        public void onSessionStarted(String session) {}
 
         @Override
         public void onNodeExited(String session) {}
 
         @Override
-        public void onFailed(JoinFailedException cause) {}
+        public void onFailed(Throwable cause) {}
 
         @Override
         public Optional<UUID> clusterId() {

@@ -70,7 +70,7 @@ final class ClusterTestNode implements ClusterConnection.Listener {
             local.setPeriodic(HEARTBEAT_MILLIS, timer -> publishHeartbeat());
             local.setPeriodic(REQUEST_INTERVAL_MILLIS, timer -> ask());
         });
-        return connection.start(local);
+        return connection.start(local).onSuccess(joined -> events.accept("joined " + connection.session()));
     }
 
     /** Starts or stops the requests. A start forgets those that were lost so far. */
@@ -102,10 +102,9 @@ final class ClusterTestNode implements ClusterConnection.Listener {
             members = connection.memberCount();
             events.accept("members " + members);
         }
-        connection
-                .session()
-                .ifPresent(session ->
-                        connection.publish(EventBusAddresses.HEARTBEATS, HeartbeatCodec.encode(heartbeat(session))));
+        if (connection.isJoined()) {
+            connection.publish(EventBusAddresses.HEARTBEATS, HeartbeatCodec.encode(heartbeat(connection.session())));
+        }
         Set<String> silentNow = new TreeSet<>();
         nodeList.snapshot().nodes().stream()
                 .filter(nodeList::isSilent)
@@ -125,13 +124,12 @@ final class ClusterTestNode implements ClusterConnection.Listener {
 
     private void ask() {
         for (NodeInfo other : asking ? nodeList.snapshot().nodes() : List.<NodeInfo>of()) {
-            Optional<String> from = connection.address(EventBusAddresses.MAIN_ENDPOINT);
-            if (from.isPresent() && !nodeList.isSilent(other) && !other.name().equals(name)) {
-                String between = other.name() + " " + connection.session().orElse("none") + " " + other.session();
+            String from = EventBusAddresses.remote(name, connection.session(), EventBusAddresses.MAIN_ENDPOINT);
+            if (!nodeList.isSilent(other) && !other.name().equals(name)) {
+                String between = other.name() + " " + connection.session() + " " + other.session();
                 Traffic traffic = trafficBySessions.computeIfAbsent(between, first -> new Traffic());
                 if (connection.send(
-                        other.address(EventBusAddresses.MAIN_ENDPOINT),
-                        Buffer.buffer("?;" + from.get() + ";" + between))) {
+                        other.address(EventBusAddresses.MAIN_ENDPOINT), Buffer.buffer("?;" + from + ";" + between))) {
                     traffic.asked++;
                 }
             }
@@ -141,7 +139,7 @@ final class ClusterTestNode implements ClusterConnection.Listener {
     private void onMessage(Buffer body) {
         String[] fields = body.toString().split(";");
         if (fields[0].equals("?")) {
-            connection.send(fields[1], Buffer.buffer("!;" + connection.session().orElse("none") + ";" + fields[2]));
+            connection.send(fields[1], Buffer.buffer("!;" + connection.session() + ";" + fields[2]));
         } else {
             trafficBySessions.get(fields[2]).answered++;
             reportOnce("answered " + fields[2]);
@@ -157,17 +155,12 @@ final class ClusterTestNode implements ClusterConnection.Listener {
     // ---------------------------------------------------------------- events
 
     @Override
-    public void onSessionStarted(String session) {
-        events.accept("joined " + session);
-    }
-
-    @Override
     public void onNodeExited(String session) {
         events.accept("ended " + session);
     }
 
     @Override
-    public void onFailed(JoinFailedException cause) {
+    public void onFailed(Throwable cause) {
         events.accept("failed " + cause.getMessage());
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class HazelcastConfigFactoryTest {
-    /** Hazelcast's default is no limit. One attempt during an outage then delays the recovery by up to a minute. */
+    /** Without a connect timeout, one attempt during an outage delays the recovery by up to a minute. */
     @Test
     void limitsTheTimeToConnect() throws UnknownHostException {
         ClusterSettings settings = new ClusterSettings(

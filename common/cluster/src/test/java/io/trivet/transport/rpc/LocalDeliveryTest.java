@@ -47,7 +47,7 @@ class LocalDeliveryTest {
 
     @Test
     void noSessionIsNeeded() {
-        node.leave();
+        node.disconnect();
         network.advance(1);
         Future<RpcResponse> result = caller.send(EventBusAddresses.local("main"), new RpcRequest.Ping());
         network.advance(1);

@@ -28,8 +28,11 @@ class RpcEventLoopTest {
     private static final int LOOPS = 3;
     private static final int REQUESTS = 1_000;
 
-    private final RpcEndpointRegistry registry =
-            new RpcEndpointRegistry(new DisconnectedTransport(), RpcLimits.DEFAULT, MemoryBudget.ofHeap());
+    private final RpcEndpointRegistry registry = new RpcEndpointRegistry(
+            EventBusAddresses.sessionPrefix("w1", "s1"),
+            new DisconnectedTransport(),
+            RpcLimits.DEFAULT,
+            MemoryBudget.ofHeap());
 
     @Test
     void handlersAndCallbacksRunOnTheEndpointsEventLoop(Vertx vertx, VertxTestContext test) {

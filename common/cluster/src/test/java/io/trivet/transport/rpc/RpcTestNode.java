@@ -17,30 +17,17 @@ final class RpcTestNode implements ClusterTransport {
     private final RpcTestNetwork network;
     private final String node;
     private final int clock;
-    private boolean connected;
-    private String session = "";
+    private boolean connected = true;
+    private final String session = "s1";
 
     RpcTestNode(RpcTestNetwork network, String node, RpcLimits limits, long budget, int clock) {
         this.memory = new MemoryBudget(budget);
         this.network = network;
         this.node = node;
         this.clock = clock;
-        this.registry = new RpcEndpointRegistry(this, limits, memory);
-        join("s1");
+        this.registry = new RpcEndpointRegistry(address(""), this, limits, memory);
     }
 
-    void join(String newSession) {
-        session = newSession;
-        connected = true;
-        registry.onSessionStarted(node, session);
-    }
-
-    void leave() {
-        connected = false;
-        registry.onSessionEnded();
-    }
-
-    /** Loses the session without notifying the endpoints. */
     void disconnect() {
         connected = false;
     }
