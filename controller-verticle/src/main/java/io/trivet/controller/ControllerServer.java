@@ -1,54 +1,35 @@
 package io.trivet.controller;
 
-import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.planning.AdminCommand;
+import io.trivet.controller.role.SeparateController;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
+import io.trivet.node.ClusterNode;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayServer;
-import io.trivet.server.LineageSource;
 import io.trivet.server.NodeServer;
+import io.trivet.server.ServerSettings;
+import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.JoinFailedException;
-import io.trivet.transport.message.Heartbeat;
-import io.trivet.transport.message.Heartbeat.PartitionReport;
-import io.trivet.transport.message.Heartbeat.StoreReport;
-import io.trivet.transport.message.RpcResponse.CommandResult;
-import io.trivet.transport.rpc.MessageBatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 
-/** Starts and stops a node that is only a {@link Controller}. Such a node stores nothing on disk. */
-final class ControllerServer implements NodeServer, LineageSource {
-    /** A controller has no database, but reports that it has left in the same field as a worker. */
-    private static final StoreReport LEFT = new StoreReport(Heartbeat.Status.LEAVING, "", 0, 0, 0);
-
-    private final VertxScheduler scheduler;
-
+/** Runs a {@link SeparateController} on Vert.x. */
+final class ControllerServer implements NodeServer {
+    private final ClusterConnection connection;
     private final ClusterMembership membership;
+    private final SeparateController role;
     private final GatewayServer server;
-    private final Controller controller;
-    private final Map<UUID, DatabaseLineage> lineages = new ConcurrentHashMap<>();
-    private boolean left;
+    private final ControllerWithConsole controller;
 
     ControllerServer(Vertx vertx, ControllerSettings settings, ProcessExit processExit) {
-        this.scheduler = VertxScheduler.forCurrentEventLoop(vertx);
-
+        ServerSettings common = settings.server();
+        this.connection = new ClusterConnection(vertx, common.name(), common.cluster());
         this.membership = new ClusterMembership(
-                vertx,
-                scheduler,
-                scheduler.clock(),
-                settings.server().name(),
-                settings.server().cluster(),
-                processExit);
-        this.server = new GatewayServer(
-                vertx, settings.server(), membership, GatewayServer.NO_LANES, this, this::execute, this::leave);
-        this.controller = new Controller(vertx, settings, membership, server);
-        membership.onHeartbeat((node, heartbeat) -> heartbeat.lineage().ifPresent(this::recordLineage));
+                common.name(), VertxScheduler.forCurrentEventLoop(vertx), connection, processExit);
+        this.role = new SeparateController(common.ofNode(ClusterNode.NO_LANES), membership);
+        this.server = new GatewayServer(vertx, common, connection, role.node(), role::leave);
+        this.controller = new ControllerWithConsole(vertx, settings, server);
+        role.node().host(controller);
     }
 
     @Override
@@ -64,12 +45,11 @@ final class ControllerServer implements NodeServer, LineageSource {
     /** Completes when the HTTP port is open and the node has joined the cluster. */
     @Override
     public Future<Void> start() {
-        return membership
+        return connection
                 .checkPorts()
                 .compose(free -> server.listen())
-                .compose(listening -> membership.join(this::heartbeat))
-                .onFailure(this::exitIfPermanent)
-                .onSuccess(joined -> controller.start());
+                .compose(listening -> role.start())
+                .onFailure(this::exitIfPermanent);
     }
 
     /** After any other failed start, a supervisor starts the controller again. */
@@ -79,48 +59,9 @@ final class ControllerServer implements NodeServer, LineageSource {
         }
     }
 
-    private Future<Void> leave() {
-        controller.withdraw();
-        left = true;
-        // The node may exit before its next heartbeat, and would then seem to have failed.
-        membership.publishHeartbeat();
-        return Future.succeededFuture();
-    }
-
     @Override
     public Future<Void> stop() {
         controller.stop();
-        return leave().eventually(server::close).eventually(membership::leave);
-    }
-
-    private Future<CommandResult> execute(AdminCommand command) {
-        return controller.execute(command);
-    }
-
-    private Heartbeat heartbeat(String session) {
-        return new Heartbeat(
-                server.describeNode(session, OptionalInt.empty()),
-                membership.maps().newest().map(Heartbeat.Cluster::of),
-                Optional.empty(),
-                membership.maps().version(),
-                PartitionReport.NONE,
-                left ? LEFT : StoreReport.NONE,
-                controller.eligibleForMillis(),
-                scheduler.nowMillis());
-    }
-
-    @Override
-    public MessageBatch.SenderState senderState() {
-        return new MessageBatch.SenderState(Optional.empty(), membership.maps().version());
-    }
-
-    @Override
-    public Future<Optional<DatabaseLineage>> latestLineage(UUID identity) {
-        return Future.succeededFuture(Optional.ofNullable(lineages.get(identity)));
-    }
-
-    @Override
-    public void recordLineage(DatabaseLineage lineage) {
-        lineages.merge(lineage.identity(), lineage, DatabaseLineage::merge);
+        return role.leave().eventually(server::close).eventually(connection::stop);
     }
 }

@@ -1,6 +1,7 @@
 package io.trivet.controller;
 
 import io.trivet.console.ConsoleSettings;
+import io.trivet.controller.role.ClusterBootstrap;
 import io.trivet.controller.sites.SiteSettings;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterPolicy;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The settings of a controller. Most of its own settings matter only when the cluster is bootstrapped. */
-record ControllerSettings(
+public record ControllerSettings(
         ServerSettings server,
         ClusterBootstrap.Settings bootstrap,
         Planner.Settings plan,
@@ -115,7 +116,7 @@ record ControllerSettings(
         return partitions;
     }
 
-    static ControllerSettings read(Configuration configuration) {
+    public static ControllerSettings read(Configuration configuration) {
         return new ControllerSettings(
                 ServerSettings.read(configuration),
                 new ClusterBootstrap.Settings(

@@ -1,7 +1,8 @@
 package io.trivet.controller;
 
 import io.trivet.membership.ProcessExit;
-import io.trivet.server.ControllerRole;
+import io.trivet.server.ControllerProvider;
+import io.trivet.server.GatewayServer;
 import io.trivet.server.NodeServer;
 import io.trivet.server.NodeVerticle;
 import io.trivet.settings.Configuration;
@@ -10,7 +11,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 
 /** The entry point of a controller, for {@code vertx run} and {@code trivet server}. */
-public final class ControllerVerticle extends NodeVerticle implements ControllerRole.Provider {
+public final class ControllerVerticle extends NodeVerticle implements ControllerProvider {
     /** All settings of a controller, for the settings reference. */
     public static List<SettingGroup> settings() {
         return ControllerSettings.GROUPS;
@@ -22,9 +23,8 @@ public final class ControllerVerticle extends NodeVerticle implements Controller
     }
 
     @Override
-    public ControllerRole.Factory controllerFactory(Vertx host, Configuration configuration) {
-        return (membership, gateway) ->
-                new Controller(host, ControllerSettings.read(configuration), membership, gateway);
+    public void addController(Vertx host, Configuration configuration, GatewayServer gateway) {
+        gateway.node().host(new ControllerWithConsole(host, ControllerSettings.read(configuration), gateway));
     }
 
     @Override

@@ -6,17 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
-import io.trivet.core.Scheduler;
 import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.Route;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
-import io.trivet.scheduler.NodeClock;
+import io.trivet.node.ClusterNode;
+import io.trivet.node.NoLineages;
+import io.trivet.scheduler.NodeLoop;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.server.GatewayServer;
-import io.trivet.server.NoLineages;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
+import io.trivet.transport.cluster.ClusterConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -75,22 +76,11 @@ final class ConsolePermissionsIT {
     private Future<Void> listen(Vertx vertx) {
         JsonObject json = JsonObject.of("NAME", "c1", "HTTP_PORT", 0, "USERS_FILE", usersFile.toString());
         ServerSettings settings = ServerSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
-        Scheduler scheduler = VertxScheduler.forCurrentEventLoop(vertx);
-        ClusterMembership membership = new ClusterMembership(
-                vertx,
-                scheduler,
-                new NodeClock(scheduler::wallClockMillis, scheduler::nowMillis),
-                "c1",
-                settings.cluster(),
-                ProcessExit::halt);
-        server = new GatewayServer(
-                vertx,
-                settings,
-                membership,
-                0,
-                new NoLineages(),
-                command -> Future.failedFuture("no cluster"),
-                Future::succeededFuture);
+        NodeLoop scheduler = VertxScheduler.forCurrentEventLoop(vertx);
+        ClusterConnection connection = new ClusterConnection(vertx, "c1", settings.cluster());
+        ClusterMembership membership = new ClusterMembership("c1", scheduler, connection, ProcessExit::halt);
+        ClusterNode node = new ClusterNode(settings.ofNode(ClusterNode.NO_LANES), membership, new NoLineages());
+        server = new GatewayServer(vertx, settings, connection, node, Future::succeededFuture);
         apiRoutes = server.mainLoop().routes().all();
         ConsoleSettings console = new ConsoleSettings(
                 Optional.of(URI.create("http://127.0.0.1:1")), Optional.of(FAULT_KEY), Optional.empty());

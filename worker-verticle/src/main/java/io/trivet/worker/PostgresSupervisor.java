@@ -7,6 +7,7 @@ import io.trivet.postgres.PostgresException;
 import io.trivet.server.ServerStartup;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.telemetry.Metrics;
+import io.trivet.worker.role.WorkerExit;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

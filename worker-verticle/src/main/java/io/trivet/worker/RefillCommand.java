@@ -4,11 +4,13 @@ import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.scheduler.VertxScheduler;
-import io.trivet.server.ControllerRole;
+import io.trivet.server.ControllerProvider;
 import io.trivet.server.NodeMain;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
+import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.worker.role.WorkerExit;
 import io.trivet.worker.store.DatabaseEraser;
 import io.trivet.worker.store.PostgresLogin;
 import io.trivet.worker.store.SavedMap;
@@ -96,6 +98,7 @@ public final class RefillCommand implements Callable<Integer> {
     private Optional<String> clusterId = Optional.empty();
     private Context loop;
     private VertxScheduler scheduler;
+    private ClusterConnection connection;
     private ClusterMembership membership;
 
     /** The exit closes all connections. Other nodes handle that like any exit of a node. */
@@ -166,7 +169,7 @@ public final class RefillCommand implements Callable<Integer> {
         // The worker needs its cluster ports back.
         onLoop(() -> membership == null
                 ? Future.succeededFuture()
-                : membership.leave().otherwiseEmpty());
+                : connection.stop().otherwiseEmpty());
         print("Starting " + unit + ".");
         return new SystemdUnit(unit).start();
     }
@@ -210,18 +213,14 @@ public final class RefillCommand implements Callable<Integer> {
     }
 
     private Future<Void> observeCluster() {
-        membership = new ClusterMembership(
-                loop.owner(),
-                scheduler,
-                scheduler.clock(),
-                settings.server().name(),
-                settings.server().cluster(),
-                ProcessExit::halt);
+        String name = settings.server().name();
+        connection = new ClusterConnection(loop.owner(), name, settings.server().cluster());
+        membership = new ClusterMembership(name, scheduler, connection, ProcessExit::halt);
         membership.openEndpoint(
                 () -> MessageBatch.SenderState.NONE, (from, request) -> Future.failedFuture("this is not a node"));
         // The saved map makes the membership ignore the workers of any other cluster.
         saved.flatMap(SavedMap::map).ifPresent(membership.maps()::offer);
-        return membership.checkPorts().compose(free -> membership.observe());
+        return connection.checkPorts().compose(free -> membership.observe());
     }
 
     private Future<Void> awaitQuorum() {
@@ -242,7 +241,7 @@ public final class RefillCommand implements Callable<Integer> {
         } else if (scheduler.nowMillis() >= deadline) {
             result.fail(objection.get());
         } else {
-            int otherNodes = membership.connection().memberCount() - 1;
+            int otherNodes = connection.memberCount() - 1;
             boolean hearsAll = otherNodes > 0 && check.live().size() >= otherNodes;
             long next = hearsAll ? Math.min(deadline, scheduler.nowMillis() + FETCH_MAP_MILLIS) : deadline;
             scheduler.schedule(POLL_MILLIS, () -> poll(next, result));
@@ -274,7 +273,7 @@ public final class RefillCommand implements Callable<Integer> {
         try {
             JsonObject json = NodeMain.readSettingsFile(spec.commandLine(), settingsFile);
             boolean bothRoles = json.containsKey("MAP_VOTERS") || System.getenv("TRIVET_MAP_VOTERS") != null;
-            WorkerVerticle node = bothRoles ? new WorkerVerticle(ControllerRole.Provider.load()) : new WorkerVerticle();
+            WorkerVerticle node = bothRoles ? new WorkerVerticle(ControllerProvider.load()) : new WorkerVerticle();
             return WorkerSettings.read(Configuration.read(json, System.getenv(), node.settingGroups()));
         } catch (InvalidSettingsException invalid) {
             String advice = "The worker's settings are missing or invalid. Check --config.\n";

@@ -7,6 +7,8 @@ import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
+import io.trivet.worker.role.LaneEnvironment;
+import io.trivet.worker.role.Worker;
 import io.trivet.worker.store.PostgresSettings;
 import io.trivet.worker.store.StoreSettings;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * @param lanes the number of lanes, which users know as storage threads
  * @param postgresDisk a directory on the disk that holds the database
  */
-record WorkerSettings(
+public record WorkerSettings(
         ServerSettings server,
         PostgresSettings postgres,
         StoreSettings store,
@@ -138,7 +140,7 @@ record WorkerSettings(
 
     static final List<SettingGroup> GROUPS = ServerSettings.groupsWith(GROUP);
 
-    static WorkerSettings read(Configuration configuration) {
+    public static WorkerSettings read(Configuration configuration) {
         PostgresSettings postgres = new PostgresSettings(configuration);
         WorkerMemory memory = WorkerMemory.ofThisProcess(
                 configuration.get(ServerSettings.MEMORY), postgres.dataDir().isPresent());
@@ -163,6 +165,11 @@ record WorkerSettings(
                         Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
                 configuration.get(POSTGRES_DISK).or(postgres::dataDir),
                 memory);
+    }
+
+    public Worker.Settings role() {
+        return new Worker.Settings(
+                server.ofNode(lanes), tuning, watchLimits, server.cluster().isAlone());
     }
 
     private static ConsensusSettings consensus(Configuration configuration, WorkerMemory memory) {

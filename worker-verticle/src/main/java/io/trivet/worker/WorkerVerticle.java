@@ -1,7 +1,7 @@
 package io.trivet.worker;
 
 import io.trivet.membership.ProcessExit;
-import io.trivet.server.ControllerRole;
+import io.trivet.server.ControllerProvider;
 import io.trivet.server.NodeServer;
 import io.trivet.server.NodeVerticle;
 import io.trivet.settings.Configuration;
@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 
 /** The entry point of a worker, for {@code vertx run} and {@code trivet server}. */
 public final class WorkerVerticle extends NodeVerticle {
-    private final Optional<ControllerRole.Provider> controller;
+    private final Optional<ControllerProvider> controller;
 
     public WorkerVerticle() {
         this.controller = Optional.empty();
     }
 
     /** Creates a node with both roles. */
-    public WorkerVerticle(ControllerRole.Provider controller) {
+    public WorkerVerticle(ControllerProvider controller) {
         this.controller = Optional.of(controller);
     }
 
@@ -37,10 +37,8 @@ public final class WorkerVerticle extends NodeVerticle {
 
     @Override
     protected NodeServer createServer(Configuration configuration) {
-        return new WorkerServer(
-                vertx,
-                WorkerSettings.read(configuration),
-                controller.map(role -> role.controllerFactory(vertx, configuration)),
-                ProcessExit::halt);
+        WorkerServer server = new WorkerServer(vertx, WorkerSettings.read(configuration), ProcessExit::halt);
+        controller.ifPresent(provider -> provider.addController(vertx, configuration, server.gateway()));
+        return server;
     }
 }

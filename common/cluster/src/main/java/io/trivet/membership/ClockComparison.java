@@ -56,7 +56,7 @@ final class ClockComparison {
                 membership.maps().newest().map(ClusterMap::workersWithReplicas).orElse(WorkerSet.empty());
         return new ClockComparison(
                 membership.clock(),
-                membership.scheduler(),
+                membership.loop(),
                 workers,
                 worker -> membership
                         .nodeList()

@@ -86,14 +86,12 @@ public final class Doctor {
         return diagnosis.get();
     }
 
-    /** Answers {@link RpcRequest.GetClock}, {@link RpcRequest.GetInventory} and {@link RpcRequest.GetFacts}. */
+    /** Answers {@link RpcRequest.GetInventory} and {@link RpcRequest.GetFacts}. */
     public Future<RpcResponse> answer(RpcRequest request) {
         if (request instanceof RpcRequest.GetInventory) {
             return Future.succeededFuture(new RpcResponse.Inventory(ownInventory(false)));
         }
-        return request instanceof RpcRequest.GetClock
-                ? Future.succeededFuture(new RpcResponse.Clock(systemClock.getAsLong()))
-                : ownFacts().map(RpcResponse.Facts::new);
+        return ownFacts().map(RpcResponse.Facts::new);
     }
 
     Future<NodeFacts> ownFacts() {

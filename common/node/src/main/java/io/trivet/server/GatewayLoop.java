@@ -3,12 +3,10 @@ package io.trivet.server;
 import io.trivet.auth.Privilege;
 import io.trivet.consul.ConsulApi;
 import io.trivet.core.FutureSequence;
-import io.trivet.core.Scheduler;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
-import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.topology.NodeHealth;
@@ -32,23 +30,24 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.membership.AddressLookup;
-import io.trivet.membership.ClusterMembership;
-import io.trivet.membership.PortUnavailableException;
+import io.trivet.node.ClusterNode;
+import io.trivet.node.RpcAdminClient;
+import io.trivet.node.RpcLeaderClient;
+import io.trivet.node.RpcStorageClient;
+import io.trivet.scheduler.NodeLoop;
 import io.trivet.scheduler.VertxScheduler;
 import io.trivet.settings.HostPort;
 import io.trivet.settings.HttpListenerSettings;
+import io.trivet.transport.cluster.PortUnavailableException;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.net.SocketAddress;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -60,7 +59,7 @@ import java.util.function.Supplier;
  * a request stays on this loop until it leaves for a lane. Create and use it on its event loop.
  */
 public final class GatewayLoop {
-    private static final long MAP_TIMEOUT_MILLIS = 500;
+
     private static final long SHUTDOWN_GRACE_SECONDS = 2;
 
     private final Node node;
@@ -82,75 +81,43 @@ public final class GatewayLoop {
      */
     record Node(
             ServerSettings settings,
-            ClusterMembership membership,
-            ClusterStateView cluster,
+            ClusterNode parts,
             TelemetrySource telemetry,
             HttpResources http,
             List<GatewayLoop> loops,
             Supplier<Future<Void>> leave,
             BooleanSupplier isLeaving) {}
 
-    GatewayLoop(Vertx vertx, Node node, Scheduler scheduler, RpcEndpoint endpoint) {
+    GatewayLoop(Vertx vertx, Node node, NodeLoop scheduler, RpcEndpoint endpoint) {
         WatchSettings watch = node.settings.watch();
         this.node = node;
-        this.gateway = createGateway(node, scheduler, endpoint);
+        this.gateway = node.parts.openGateway(scheduler, endpoint);
         this.search = new LeaderSearch(gateway);
-        RpcLeaderClient leaders = new RpcLeaderClient(endpoint, node.cluster, node.membership.directory(), search);
+        RpcLeaderClient leaders = new RpcLeaderClient(
+                endpoint, node.parts.view(), node.parts.membership().directory(), search);
         this.watchHub =
                 new WatchHub(leaders, scheduler, new WatchHub.Settings(watch.maxWatchers(), watch.heartbeatMillis()));
         this.backend = createBackend(scheduler, endpoint, leaders);
         this.api = new HttpApi(
                 vertx,
-                VertxScheduler.forCurrentEventLoop(vertx, node.membership.clock()),
+                VertxScheduler.forCurrentEventLoop(vertx, scheduler.clock()),
                 backend,
                 new WatchService(
                         this::watch, ReadinessMonitor.start(scheduler, node.telemetry, watchHub), watch.backlogBytes()),
                 node.http);
     }
 
-    static Gateway createGateway(Node node, Scheduler scheduler, RpcEndpoint endpoint) {
-        // Idempotency keys must be unique but not secret, because clients may choose their own. So a fast generator is
-        // enough.
-        SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
-        return new Gateway(
-                random.nextInt(),
-                GatewaySettings.DEFAULTS.withDefaultTimeout(
-                        node.settings.api().timeouts().requestMillis()),
-                scheduler,
-                random::nextLong,
-                new RpcWorkerClient(
-                        endpoint, scheduler, node.membership.directory(), node.cluster, MAP_TIMEOUT_MILLIS));
-    }
-
-    private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders) {
-        AddressLookup directory = node.membership.directory();
+    private Backend createBackend(NodeLoop scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders) {
+        AddressLookup directory = node.parts.membership().directory();
         return new Backend(
                 new Backend.GatewayCalls(this::submit, this::run),
-                new ClusterKeyListing(leaders, scheduler, search, new SecureRandom()::nextLong),
-                new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
-                node.cluster,
-                new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
+                new ClusterKeyListing(leaders, scheduler, search, scheduler.random()::nextLong),
+                new RpcStorageClient(endpoint, scheduler, node.parts.view(), directory),
+                node.parts.view(),
+                new RpcAdminClient(endpoint, node.parts.membership().nodeList(), scheduler, node.leave, node.isLeaving),
                 new Backend.LeaderCalls(leaders, leaders),
                 node.telemetry,
-                node.membership.clock());
-    }
-
-    /**
-     * Keeps the gateway informed of maps and leaders. Unlike the other methods, call this on the main event loop.
-     *
-     * @param loop runs a task on this loop
-     */
-    void followCluster(Executor loop) {
-        followCluster(node, gateway, loop);
-    }
-
-    static void followCluster(Node node, Gateway gateway, Executor loop) {
-        node.membership.maps().onNewer(map -> loop.execute(() -> gateway.updateMap(map)));
-        node.membership.onHeartbeat((sender, heartbeat) -> heartbeat
-                .node()
-                .number()
-                .ifPresent(number -> loop.execute(
-                        () -> gateway.onHeartbeat(number, heartbeat.partitions().leaderBallots()))));
+                scheduler.clock());
     }
 
     private Future<GatewayResult> submit(GatewayRequest operation) {
@@ -227,7 +194,7 @@ public final class GatewayLoop {
     /** Lets a node without a console tell its users where to find one. */
     void pointToConsole() {
         routes().add(Route.of(HttpMethod.GET, "/", Route.Kind.STATUS, Privilege.ROUTING, request -> {
-            String where = node.cluster.nodes().stream()
+            String where = node.parts.view().nodes().stream()
                     .filter(other -> other.runsController() && other.health() == NodeHealth.UP)
                     .map(other -> "Open " + other.node().url() + "/ instead.")
                     .findFirst()

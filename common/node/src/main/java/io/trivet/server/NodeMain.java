@@ -51,7 +51,7 @@ public final class NodeMain implements Callable<Integer> {
     public static final int EXIT_START_FAILED = 15;
 
     private static final Map<String, String> VERTICLES =
-            Map.of("worker", "io.trivet.worker.WorkerVerticle", "controller", ControllerRole.Provider.VERTICLE);
+            Map.of("worker", "io.trivet.worker.WorkerVerticle", "controller", ControllerProvider.VERTICLE);
     private static final long STOP_TIMEOUT_MINUTES = 2;
 
     /** A restarted container may get a new address. */
@@ -180,8 +180,8 @@ public final class NodeMain implements Callable<Integer> {
             return role != null
                     ? verticleClass(role).getConstructor().newInstance()
                     : verticleClass("worker")
-                            .getConstructor(ControllerRole.Provider.class)
-                            .newInstance(ControllerRole.Provider.load());
+                            .getConstructor(ControllerProvider.class)
+                            .newInstance(ControllerProvider.load());
         } catch (ClassNotFoundException | ClassCastException e) {
             throw wrongUsage("Unknown role '" + role + "'. Use worker or controller, or no role for both.");
         } catch (ReflectiveOperationException e) {

@@ -41,7 +41,6 @@ public final class ServerMetrics {
                 "clock.error.seconds",
                 "Time by which this machine's clock is ahead of the time that the node uses instead; normally 0",
                 () -> membership.clock().errorMillis() / 1_000.0);
-        registerCluster(metrics, membership.connection(), membership.nodeList());
         registerEndpoint(metrics, "main", endpoint.metrics());
     }
 
@@ -59,7 +58,7 @@ public final class ServerMetrics {
     }
 
     /** Every node counts all partitions, because an unavailable partition may have no leader to report it. */
-    static void registerPartitions(Metrics metrics, ClusterInfo cluster) {
+    public static void registerPartitions(Metrics metrics, ClusterInfo cluster) {
         metrics.gauge(
                 "partitions",
                 "Partitions of the cluster",
@@ -91,7 +90,7 @@ public final class ServerMetrics {
                 .orElse(Double.NaN);
     }
 
-    private static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
+    static void registerCluster(Metrics metrics, ClusterConnection connection, NodeList nodeList) {
         connection.withCertificates(certificates -> certificates.registerMetrics(metrics));
         ClusterConnection.Counters counters = connection.counters();
         metrics.functionCounter("cluster.joins", "Times that this node has joined the cluster", counters.joins()::sum);

@@ -8,6 +8,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.WatchSettings;
 import io.trivet.membership.FailureDetectionSettings;
+import io.trivet.node.ClusterNode;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.HttpListenerSettings;
 import io.trivet.settings.HttpsSettings;
@@ -106,6 +107,10 @@ public record ServerSettings(
 
     public String zone() {
         return node.zone();
+    }
+
+    public ClusterNode.Settings ofNode(int lanes) {
+        return new ClusterNode.Settings(name(), zone(), lanes, api.timeouts().requestMillis(), detection);
     }
 
     public static ServerSettings read(Configuration configuration) {

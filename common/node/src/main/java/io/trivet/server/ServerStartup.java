@@ -1,10 +1,10 @@
 package io.trivet.server;
 
-import io.trivet.membership.PortUnavailableException;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.settings.SettingGroup;
 import io.trivet.telemetry.Logging;
+import io.trivet.transport.cluster.PortUnavailableException;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

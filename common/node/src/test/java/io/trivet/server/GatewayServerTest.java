@@ -10,8 +10,11 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.scheduler.NodeClock;
+import io.trivet.membership.VirtualLoop;
+import io.trivet.node.ClusterNode;
+import io.trivet.node.NoLineages;
 import io.trivet.settings.Configuration;
+import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.ClusterTestPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,6 +23,7 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,7 @@ final class GatewayServerTest {
     private final Vertx vertx;
     private final ManualScheduler scheduler = new ManualScheduler();
     private ClusterMembership membership;
+    private ClusterConnection connection;
     private GatewayServer server;
 
     GatewayServerTest(Vertx vertx) {
@@ -40,7 +45,7 @@ final class GatewayServerTest {
 
     @AfterEach
     void stop() {
-        membership.leave().await();
+        connection.stop().await();
     }
 
     @Test
@@ -63,24 +68,14 @@ final class GatewayServerTest {
         JsonObject json = JsonObject.of(
                 "NAME", "w0", "CLUSTER_PORT", port, "SEED_NODES", "127.0.0.1:" + port, "EVICT_AFTER", "60s");
         ServerSettings settings = ServerSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
+        connection = new ClusterConnection(vertx, "w0", settings.cluster());
         membership = new ClusterMembership(
-                vertx,
-                scheduler,
-                new NodeClock(scheduler::wallClockMillis, scheduler::nowMillis),
-                "w0",
-                settings.cluster(),
-                (code, reason) -> {});
-        server = new GatewayServer(
-                vertx,
-                settings,
-                membership,
-                1,
-                new NoLineages(),
-                command -> Future.failedFuture("no controller"),
-                Future::succeededFuture);
+                "w0", new VirtualLoop(scheduler, new SplittableRandom(1)), connection, (code, reason) -> {});
+        ClusterNode node = new ClusterNode(settings.ofNode(1), membership, new NoLineages());
+        server = new GatewayServer(vertx, settings, connection, node, Future::succeededFuture);
         membership.maps().offer(mapOfOneWorker());
         membership.serveAs(0, 1);
-        return membership.connection().start(vertx);
+        return connection.start(membership);
     }
 
     private static ClusterMap mapOfOneWorker() {

@@ -24,11 +24,11 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "io.trivet.membership.HeartbeatFilter",
             "io.trivet.transport.cluster.ClusterBus",
             "io.trivet.transport.cluster.HazelcastMember",
-            "io.trivet.transport.cluster.HazelcastVersionCheck",
-            "io.trivet.transport.cluster.PortLimits",
+            "io.trivet.transport.port.HazelcastVersionCheck",
+            "io.trivet.transport.port.PortLimits",
             "io.trivet.transport.cluster.NodeDiscovery",
-            "io.trivet.transport.cluster.TlsHandshake",
-            "io.trivet.transport.cluster.TlsPort",
+            "io.trivet.transport.port.TlsHandshake",
+            "io.trivet.transport.port.TlsPort",
             "io.trivet.http.");
     private static final int ENTRIES_PER_WINDOW = 10;
     private static final long WINDOW_MILLIS = 60_000;

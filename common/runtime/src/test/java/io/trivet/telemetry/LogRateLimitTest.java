@@ -47,7 +47,7 @@ class LogRateLimitTest {
     @Test
     void eachNetworkLoggerWritesTenEntriesAMinute() {
         for (String name :
-                List.of(RESETS, "com.hazelcast.spi.impl.PacketDispatcher", "io.trivet.transport.cluster.PortLimits")) {
+                List.of(RESETS, "com.hazelcast.spi.impl.PacketDispatcher", "io.trivet.transport.port.PortLimits")) {
             assertEquals(10, logHundredErrors(name, 0, "bad").size());
             assertEquals(0, logHundredErrors(name, 59_999, "bad").size());
             assertTrue(logHundredErrors(name, 60_000, "bad").get(0).endsWith("bad suppressed=190"));

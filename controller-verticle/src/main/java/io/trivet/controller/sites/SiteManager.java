@@ -11,6 +11,7 @@ import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
+import io.trivet.scheduler.NodeLoop;
 import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -43,12 +44,13 @@ public final class SiteManager {
     private Future<?> agreement = Future.succeededFuture();
 
     public SiteManager(
-            Vertx vertx, Scheduler scheduler, GatewayServer server, SiteSettings settings, BooleanSupplier isActive) {
+            Vertx vertx, NodeLoop scheduler, GatewayServer server, SiteSettings settings, BooleanSupplier isActive) {
         Backend backend = server.mainLoop().backend();
         this.scheduler = scheduler;
         this.cluster = backend.cluster();
         this.isActive = isActive;
-        this.records = new SiteRecords(server.openGateway(scheduler, server.endpoint())::submit);
+        this.records = new SiteRecords(
+                server.node().openGateway(scheduler, server.node().endpoint())::submit);
         this.connections = new SiteConnections(
                 new SiteHttpClient(vertx, settings), backend.leaders().linkRequests(), server.metrics());
         this.monitor = new SiteMonitor(server.metrics());

@@ -6,7 +6,7 @@ import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
 import io.trivet.server.GatewayServer;
-import io.trivet.worker.WorkerExit;
+import io.trivet.worker.role.WorkerExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

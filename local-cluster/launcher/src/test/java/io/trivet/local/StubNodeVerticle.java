@@ -2,7 +2,7 @@ package io.trivet.local;
 
 import io.trivet.server.GatewayServer;
 import io.trivet.settings.InvalidSettingsException;
-import io.trivet.worker.WorkerExit;
+import io.trivet.worker.role.WorkerExit;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;

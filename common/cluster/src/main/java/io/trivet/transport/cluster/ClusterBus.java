@@ -5,6 +5,9 @@ import io.netty.channel.ConnectTimeoutException;
 import io.trivet.settings.HostPort;
 import io.trivet.transport.message.BusGreeting;
 import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.port.SameEventLoopTransport;
+import io.trivet.transport.port.TlsPort;
+import io.trivet.transport.rpc.ClusterNetwork;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,6 +45,7 @@ final class ClusterBus {
     private final RememberingClusterManager manager;
     private final Promise<Void> introduced = Promise.promise();
     private final Set<String> lookups = new HashSet<>();
+    private volatile ClusterNetwork.Listener listener;
     private volatile Set<String> listed = Set.of();
     private volatile Optional<Context> context = Optional.empty();
 
@@ -51,7 +55,9 @@ final class ClusterBus {
     }
 
     /** Opens {@code BUS_PORT}. This blocks, and must not run on a thread of Vert.x. */
-    void open(Vertx local, AdvertisedAddress address, Optional<TlsPort> tls) throws JoinFailedException {
+    void open(Vertx local, ClusterNetwork.Listener opener, AdvertisedAddress address, Optional<TlsPort> tls)
+            throws JoinFailedException {
+        listener = opener;
         try {
             Vertx.builder()
                     .with(options(address))
@@ -103,7 +109,7 @@ final class ClusterBus {
             onWritten.run();
             // A frozen or unreachable node refuses nothing. A false report only makes this node stop waiting sooner.
             if (result.cause() instanceof ConnectException && !(result.cause() instanceof ConnectTimeoutException)) {
-                EventBusAddresses.sessionOf(address).ifPresent(environment.listener()::onNodeExited);
+                EventBusAddresses.sessionOf(address).ifPresent(listener::onNodeExited);
             }
         }));
     }
@@ -171,16 +177,15 @@ final class ClusterBus {
 
     private void greet() {
         book.add(environment.session(), address());
-        book.update(listed, environment.listener()::mayReturn);
-        BusGreeting own = new BusGreeting(environment.listener().clusterId(), environment.session(), address());
+        book.update(listed, listener::mayReturn);
+        BusGreeting own = new BusGreeting(listener.clusterId(), environment.session(), address());
         publish(EventBusAddresses.GREETINGS, own.encode());
     }
 
     private void onGreeting(Message<Object> message) {
         try {
             BusGreeting greeting = BusGreeting.decode(message.body() instanceof Buffer body ? body : Buffer.buffer());
-            if (!greeting.session().equals(environment.session())
-                    && book.admit(greeting, environment.listener().clusterId())) {
+            if (!greeting.session().equals(environment.session()) && book.admit(greeting, listener.clusterId())) {
                 onIntroduced();
             }
         } catch (IllegalArgumentException malformed) {

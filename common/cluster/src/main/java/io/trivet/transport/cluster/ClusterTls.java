@@ -5,6 +5,8 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.tls.TlsFiles;
+import io.trivet.transport.port.TlsCodecFactory;
+import io.trivet.transport.port.TlsPort;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,14 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Mutual TLS on both cluster ports of a node, for all its sessions. New connections use the newest certificates. */
-final class ClusterTls {
+public final class ClusterTls {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
 
     private final ScheduledExecutorService handshakeThread = newHandshakeThread();
     private final ReloadingTls files;
     private volatile TlsCodecFactory codecs;
 
-    ClusterTls(Path directory, String certificateName, SslProvider provider) {
+    public ClusterTls(Path directory, String certificateName, SslProvider provider) {
         this.files = ReloadingTls.load(
                 TlsFiles.directory(ClusterTlsSettings.CLUSTER_CERTS.name(), directory),
                 credentials -> codecs = new TlsCodecFactory(credentials, certificateName, provider));
@@ -68,12 +70,12 @@ final class ClusterTls {
         return executor;
     }
 
-    ReloadingTls files() {
+    public ReloadingTls files() {
         return files;
     }
 
     /** @param name the port's setting, for log lines */
-    TlsPort newPort(String name, Duration handshakeTimeout) {
+    public TlsPort newPort(String name, Duration handshakeTimeout) {
         return new TlsPort(name, isClient -> codecs.create(isClient), handshakeThread, handshakeTimeout);
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.transport.cluster;
 
+import io.trivet.transport.port.HazelcastVersionException;
 import java.net.BindException;
 import java.util.Optional;
 

@@ -2,6 +2,7 @@ package io.trivet.transport.cluster;
 
 import com.hazelcast.config.TcpIpConfig;
 import io.trivet.settings.HostPort;
+import io.trivet.transport.port.TlsHandshake;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>To form a cluster, Hazelcast needs an answer from every node that accepts a connection. A frozen node accepts
  * connections but never answers. So after a failed attempt, nodes are left out for as long as they are frozen.
  */
-final class NodeDiscovery extends TcpIpConfig {
+public final class NodeDiscovery extends TcpIpConfig {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDiscovery.class);
 
     /** A running node answers within this time, however busy it is. */
@@ -102,7 +103,7 @@ final class NodeDiscovery extends TcpIpConfig {
      *
      * @param timeoutMillis the limit for connecting, and again for the answer
      */
-    static List<HostPort> withoutFrozen(List<HostPort> nodes, boolean usesTls, int timeoutMillis) {
+    public static List<HostPort> withoutFrozen(List<HostPort> nodes, boolean usesTls, int timeoutMillis) {
         return probe(nodes, usesTls, timeoutMillis, timeoutMillis);
     }
 

@@ -17,6 +17,9 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.multimap.MultiMap;
 import io.trivet.settings.HostPort;
 import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.port.BusFrameDecoder;
+import io.trivet.transport.port.ClusterPortsTest;
+import io.trivet.transport.rpc.ClusterNetwork;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -27,7 +30,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -44,7 +49,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterConnectionIT {
     private static final Buffer HELLO = Buffer.buffer("hello");
 
-    private final List<ClusterConnection> connections = new ArrayList<>();
+    private final Map<ClusterConnection, ClusterNetwork.Listener> connections = new LinkedHashMap<>();
     private final List<HostPort> seedNodes = new ArrayList<>();
     private Vertx local;
 
@@ -78,7 +83,7 @@ final class ClusterConnectionIT {
     @AfterEach
     void stopAll() throws Exception {
         await(Future.join(
-                connections.stream().map(connection -> connection.stop(local)).toList()));
+                connections.keySet().stream().map(ClusterConnection::stop).toList()));
         await(local.close());
     }
 
@@ -88,12 +93,12 @@ final class ClusterConnectionIT {
         return next;
     }
 
-    private ClusterConnection connection(int number, ClusterConnection.Listener listener) {
+    private ClusterConnection connection(int number, ClusterNetwork.Listener listener) {
         return connection(number, "test", 0, listener);
     }
 
     private ClusterConnection connection(
-            int number, String clusterName, int busPort, ClusterConnection.Listener listener) {
+            int number, String clusterName, int busPort, ClusterNetwork.Listener listener) {
         ClusterSettings settings = new ClusterSettings(
                 clusterName,
                 "127.0.0.1",
@@ -102,26 +107,30 @@ final class ClusterConnectionIT {
                 busPort,
                 Duration.ofSeconds(5),
                 ClusterTlsSettings.DEFAULT);
-        ClusterConnection connection = new ClusterConnection("n" + number, settings, listener);
-        connections.add(connection);
+        ClusterConnection connection = new ClusterConnection(local, "n" + number, settings);
+        connections.put(connection, listener);
         return connection;
     }
 
     private BlockingQueue<Buffer> listen(ClusterConnection connection, String endpoint) {
         BlockingQueue<Buffer> arrived = new LinkedBlockingQueue<>();
-        connection.listen(endpoint, local.getOrCreateContext(), arrived::add);
+        connection.listen(endpoint, Runnable::run, arrived::add);
         return arrived;
     }
 
     private BlockingQueue<Buffer> subscribe(ClusterConnection connection, String topic) {
         BlockingQueue<Buffer> arrived = new LinkedBlockingQueue<>();
-        connection.subscribe(topic, local.getOrCreateContext(), arrived::add);
+        connection.subscribe(topic, Runnable::run, arrived::add);
         return arrived;
     }
 
+    private Future<Void> start(ClusterConnection connection) {
+        return connection.start(connections.get(connection));
+    }
+
     private void startBoth(ClusterConnection one, ClusterConnection two) {
-        await(one.start(local));
-        await(two.start(local));
+        await(start(one));
+        await(start(two));
         awaitInCluster(() -> one.memberCount() == 2 && two.memberCount() == 2);
     }
 
@@ -164,14 +173,14 @@ final class ClusterConnectionIT {
         ClusterConnection staying = connection(0, new RecordingListener().inCluster(1));
         ClusterConnection first = connection(1, "test", busPort, new RecordingListener().inCluster(1));
         startBoth(staying, first);
-        await(first.stop(local));
+        await(first.stop());
         awaitInCluster(() -> staying.memberCount() == 1);
         awaitGreetings(staying, 10);
 
         RecordingListener identity = new RecordingListener().inCluster(2);
         ClusterConnection second = connection(1, "other", busPort, identity);
         BlockingQueue<Buffer> news = subscribe(second, "news");
-        await(second.start(local));
+        await(start(second));
         awaitGreetings(staying, 3);
         staying.publish("news", Buffer.buffer("secret"));
         awaitGreetings(staying, 1);
@@ -220,7 +229,7 @@ final class ClusterConnectionIT {
         awaitInCluster(() -> registrations.valueCount(EventBusAddresses.GREETINGS) == 2);
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
         // Each of the few blocking threads of Vert.x keeps the last instance that it has called, in a thread-local.
-        await(Future.all(one.stop(local), two.stop(local)));
+        await(Future.all(one.stop(), two.stop()));
         awaitInCluster(() -> {
             System.gc();
             return instances.stream().allMatch(instance -> instance.refersTo(null));
@@ -231,9 +240,9 @@ final class ClusterConnectionIT {
     void sendsNothingWithoutASession() throws Exception {
         ClusterConnection connection = connection(0, new RecordingListener());
         assertFalse(connection.send("anywhere", HELLO));
-        await(connection.start(local));
+        await(start(connection));
         assertTrue(connection.send("anywhere", HELLO));
-        await(connection.stop(local));
+        await(connection.stop());
         assertFalse(connection.send("anywhere", HELLO));
         assertFalse(connection.isJoined());
     }
@@ -242,13 +251,13 @@ final class ClusterConnectionIT {
     void otherNodesNoticeAnExitAtOnce() throws Exception {
         RecordingListener events = new RecordingListener();
         ClusterConnection watching = connection(0, events);
-        await(watching.start(local));
+        await(start(watching));
         ClusterConnection other = connection(1, new RecordingListener());
-        await(other.start(local));
+        await(start(other));
         String session = other.session();
         // The connection must have answered its first ping.
         awaitGreetings(watching, 10);
-        await(other.stop(local));
+        await(other.stop());
         assertEquals(session, next(events.ended));
     }
 
@@ -256,7 +265,7 @@ final class ClusterConnectionIT {
     void aPortThatIsTakenFailsTheStart() throws Exception {
         try (ServerSocket taken = new ServerSocket(seedNodes.get(0).port(), 1, InetAddress.getByName("127.0.0.1"))) {
             ClusterConnection connection = connection(0, new RecordingListener());
-            AssertionError failed = assertThrows(AssertionError.class, () -> await(connection.start(local)));
+            AssertionError failed = assertThrows(AssertionError.class, () -> await(start(connection)));
             assertTrue(failed.getCause().getMessage().contains("" + taken.getLocalPort()), failed::getMessage);
         }
     }
@@ -264,10 +273,10 @@ final class ClusterConnectionIT {
     @Test
     void handlersMustBeAddedBeforeTheStart() throws Exception {
         ClusterConnection connection = connection(0, new RecordingListener());
-        await(connection.start(local));
+        await(start(connection));
         assertThrows(IllegalStateException.class, () -> listen(connection, "late"));
         assertThrows(IllegalStateException.class, () -> subscribe(connection, "late"));
-        assertThrows(IllegalStateException.class, () -> connection.start(local));
+        assertThrows(IllegalStateException.class, () -> start(connection));
     }
 
     /** The receiver closes the connection in the middle of a write, as a killed node does. */

@@ -10,6 +10,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.settings.HostPort;
+import io.trivet.transport.port.ClusterPortsTest;
+import io.trivet.transport.port.SameEventLoopTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -47,7 +49,7 @@ class ClusterLogIT {
     void stop() {
         memberLog.setLevel(null);
         memberLog.detachAndStopAllAppenders();
-        Future.join(nodes.stream().map(node -> node.stop(vertx)).toList()).await();
+        Future.join(nodes.stream().map(node -> node.stop()).toList()).await();
         vertx.close().await();
     }
 
@@ -129,8 +131,8 @@ class ClusterLogIT {
                 ClusterTestMain.tlsSettings(Optional.of(authority.node(name).writeTo(files)));
         ClusterSettings settings = new ClusterSettings(
                 "test", HOST, port, List.of(new HostPort(HOST, seed)), 0, Duration.ofSeconds(30), tls);
-        ClusterConnection node = new ClusterConnection(name, settings, new ClusterPortsTest.NoListener());
+        ClusterConnection node = new ClusterConnection(vertx, name, settings);
         nodes.add(node);
-        node.start(vertx).await();
+        node.start(new ClusterPortsTest.NoListener()).await();
     }
 }

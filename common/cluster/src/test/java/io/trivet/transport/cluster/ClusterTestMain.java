@@ -48,7 +48,7 @@ public final class ClusterTestMain {
         Runtime.getRuntime().halt(0);
     }
 
-    static ClusterTlsSettings tlsSettings(Optional<Path> certificates) {
+    public static ClusterTlsSettings tlsSettings(Optional<Path> certificates) {
         return new ClusterTlsSettings(certificates, ClusterTlsSettings.DEFAULT.certificateName(), false);
     }
 
@@ -58,7 +58,7 @@ public final class ClusterTestMain {
     }
 
     /** The CPU time of Hazelcast's I/O threads. */
-    static long millisOfIoThreads() {
+    public static long millisOfIoThreads() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long nanos = Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
                 .filter(thread -> thread != null && thread.getThreadName().contains(".IO.thread-"))

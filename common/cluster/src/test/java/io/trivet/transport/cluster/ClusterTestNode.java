@@ -9,6 +9,7 @@ import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Role;
 import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.trivet.transport.message.HeartbeatCodec;
+import io.trivet.transport.rpc.ClusterNetwork;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -28,7 +30,7 @@ import java.util.function.Consumer;
  * A minimal node that publishes heartbeats and sends each live node ten requests a second. It reports each event as one
  * line.
  */
-final class ClusterTestNode implements ClusterConnection.Listener {
+final class ClusterTestNode implements ClusterNetwork.Listener {
     private static final long HEARTBEAT_MILLIS = 500;
     private static final int HEARTBEATS_PER_EVENT = 5;
     private static final long REQUEST_INTERVAL_MILLIS = 100;
@@ -58,11 +60,12 @@ final class ClusterTestNode implements ClusterConnection.Listener {
         this.name = name;
         this.events = events;
         this.local = local;
-        this.connection = new ClusterConnection(name, settings, this);
+        this.connection = new ClusterConnection(local, name, settings);
         this.loop = local.getOrCreateContext();
-        connection.listen(EventBusAddresses.MAIN_ENDPOINT, loop, this::onMessage);
+        Executor onLoop = task -> loop.runOnContext(turn -> task.run());
+        connection.listen(EventBusAddresses.MAIN_ENDPOINT, onLoop, this::onMessage);
         connection.subscribe(
-                EventBusAddresses.HEARTBEATS, loop, body -> nodeList.onHeartbeat(HeartbeatCodec.decode(body)));
+                EventBusAddresses.HEARTBEATS, onLoop, body -> nodeList.onHeartbeat(HeartbeatCodec.decode(body)));
     }
 
     Future<Void> start() {
@@ -70,7 +73,7 @@ final class ClusterTestNode implements ClusterConnection.Listener {
             local.setPeriodic(HEARTBEAT_MILLIS, timer -> publishHeartbeat());
             local.setPeriodic(REQUEST_INTERVAL_MILLIS, timer -> ask());
         });
-        return connection.start(local).onSuccess(joined -> events.accept("joined " + connection.session()));
+        return connection.start(this).onSuccess(joined -> events.accept("joined " + connection.session()));
     }
 
     /** Starts or stops the requests. A start forgets those that were lost so far. */

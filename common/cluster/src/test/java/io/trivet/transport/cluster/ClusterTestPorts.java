@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 public final class ClusterTestPorts {
     private ClusterTestPorts() {}
 
-    static int chooseOtherThan(int taken) throws IOException {
+    public static int chooseOtherThan(int taken) throws IOException {
         int port = choose();
         return port == taken ? chooseOtherThan(taken) : port;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
+import io.trivet.transport.port.ClusterPortsTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -25,16 +26,18 @@ class ClusterTlsSettingsTest {
     @Test
     @Timeout(60)
     void aNodeBeyondLoopbackRefusesToStartWithoutCertificates(Vertx vertx) {
-        ClusterConnection connection = new ClusterConnection(
-                "n", read(JsonObject.of("CLUSTER_HOST", "192.0.2.1")), new ClusterPortsTest.NoListener());
+        ClusterConnection connection =
+                new ClusterConnection(vertx, "n", read(JsonObject.of("CLUSTER_HOST", "192.0.2.1")));
 
         String message = assertThrows(
                         InvalidSettingsException.class,
-                        () -> connection.start(vertx).await())
+                        () -> connection
+                                .start(new ClusterPortsTest.NoListener())
+                                .await())
                 .getMessage();
 
         assertTrue(message.contains("trivet certs create"), message);
-        connection.stop(vertx).await();
+        connection.stop().await();
     }
 
     @Test

@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Collects the warnings and errors of all loggers. */
-final class ClusterWarnings extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class ClusterWarnings extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final LoggerContext loggers = (LoggerContext) LoggerFactory.getILoggerFactory();
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
-    ClusterWarnings() {
+    public ClusterWarnings() {
         start();
         loggers.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(this);
     }
@@ -30,7 +30,7 @@ final class ClusterWarnings extends AppenderBase<ILoggingEvent> implements AutoC
     }
 
     /** Drops lines up to the first one that has the text. */
-    void await(String text) throws InterruptedException {
+    public void await(String text) throws InterruptedException {
         String line = "";
         while (!line.contains(text)) {
             line = lines.poll(30, TimeUnit.SECONDS);
@@ -38,7 +38,7 @@ final class ClusterWarnings extends AppenderBase<ILoggingEvent> implements AutoC
         }
     }
 
-    boolean contains(String text) {
+    public boolean contains(String text) {
         return lines.stream().anyMatch(line -> line.contains(text));
     }
 

@@ -5,10 +5,18 @@ import com.hazelcast.core.HazelcastInstance;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.trivet.settings.HostPort;
 import io.trivet.tls.TlsPolicy;
+import io.trivet.transport.message.SessionId;
+import io.trivet.transport.port.ClusterAttacker;
+import io.trivet.transport.port.HazelcastPortGuard;
+import io.trivet.transport.port.NodeTrustManager;
+import io.trivet.transport.port.SameEventLoopTransport;
+import io.trivet.transport.port.TlsCodec;
+import io.trivet.transport.port.TlsPort;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +28,14 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.X509TrustManager;
 
 /** A Hazelcast member and Vert.x cluster node that matches a real node in everything but its certificate. */
-final class ForeignNode {
+public final class ForeignNode {
     private static final NodeTrustManager ANY_AUTHORITY = new NodeTrustManager(
             (X509TrustManager) InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0],
             ClusterTlsSettings.DEFAULT.certificateName());
 
     private ForeignNode() {}
 
-    static boolean joinsAndPublishes(
+    public static boolean joinsAndPublishes(
             Optional<SSLContext> context, String clusterName, int seedPort, String topic, Buffer body)
             throws IOException {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
@@ -48,7 +56,7 @@ final class ForeignNode {
         }
     }
 
-    static TlsCodec codec(SSLContext context, NodeTrustManager trust, boolean isClient) throws SSLException {
+    public static TlsCodec codec(SSLContext context, NodeTrustManager trust, boolean isClient) throws SSLException {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(isClient);
         engine.setNeedClientAuth(true);
@@ -69,7 +77,7 @@ final class ForeignNode {
         Config config = HazelcastConfigFactory.create(
                 settings,
                 AdvertisedAddress.resolve(settings.host()),
-                SessionId.ofNewProcess().toString(),
+                SessionId.ofNewProcess(new SecureRandom()).toString(),
                 NodeDiscoveryIT.FIRST_ATTEMPT,
                 1);
         if (tls.isEmpty()) {

@@ -20,7 +20,7 @@ final class MessageRoutesTest {
     void deliversInOrderOnTheHandlersContext(Vertx vertx, VertxTestContext test) {
         StringBuilder arrived = new StringBuilder();
         MessageRoutes.Inbox inbox = new MessageRoutes.Inbox(
-                vertx.getOrCreateContext(),
+                task -> vertx.runOnContext(turn -> task.run()),
                 body -> {
                     arrived.append(body);
                     if (body.toString().equals("3")) {
@@ -41,7 +41,7 @@ final class MessageRoutesTest {
         CountDownLatch release = new CountDownLatch(1);
         CountDownLatch handled = new CountDownLatch(1);
         MessageRoutes.Inbox inbox = new MessageRoutes.Inbox(
-                vertx.getOrCreateContext(),
+                task -> vertx.runOnContext(turn -> task.run()),
                 body -> {
                     begun.countDown();
                     test.verify(release::await);

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests which nodes Hazelcast is told to contact. */
 @Timeout(60)
-final class NodeDiscoveryIT {
+public final class NodeDiscoveryIT {
 
-    static final JoinAttempt FIRST_ATTEMPT = new JoinAttempt(false, 0);
+    public static final JoinAttempt FIRST_ATTEMPT = new JoinAttempt(false, 0);
     private static final JoinAttempt LONG_STARTUP_WAIT = new JoinAttempt(false, 70_000);
 
     private static HostPort at(int port) {

@@ -33,13 +33,13 @@ final class ThreeReplicas {
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
 
-    void open(int preferredLeader) {
-        openWithoutMap();
-        replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
-    }
+    void open(int preferredLeader)  {
+openWithoutMap();
+replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
+}
 
-    /** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
-    void openWithoutMap() {
+/** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
+ void openWithoutMap() {
         StallDetectingStorage monitored =
                 new StallDetectingStorage(storage, scheduler, () -> 1_000, new StallDetectingStorage.Listener() {
                     @Override
@@ -61,6 +61,7 @@ final class ThreeReplicas {
                     other,
                     LaneReplicas.open(environment(other), memory, p -> true).result());
         }
+        
     }
 
     private ReplicaEnvironment environment(int self) {

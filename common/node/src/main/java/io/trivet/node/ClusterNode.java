@@ -1,0 +1,173 @@
+package io.trivet.node;
+
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.upgrade.Release;
+import io.trivet.http.backend.ClusterInfo;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.FailureDetectionSettings;
+import io.trivet.membership.LostWorkerDetector;
+import io.trivet.scheduler.NodeLoop;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.trivet.transport.rpc.RpcHandler;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
+
+/**
+ * Puts together the parts that workers and controllers share: the main RPC endpoint, the view of the cluster and the
+ * gateways. Use it on the main event loop, unless a method says otherwise.
+ */
+public final class ClusterNode {
+    /** The number of lanes of a node that is only a controller. */
+    public static final int NO_LANES = 0;
+
+    private static final long MAP_TIMEOUT_MILLIS = 500;
+
+    private final Settings settings;
+    private final ClusterMembership membership;
+    private final LineageSource lineages;
+    private final RpcEndpoint endpoint;
+    private final LostWorkerDetector availability;
+    private final ClusterStateView view;
+    private Optional<ControllerRole> controller = Optional.empty();
+    private RpcHandler doctor = (from, request) -> Future.failedFuture("this node has no HTTP server");
+    private String url = "";
+
+    /** @param requestMillis the timeout of an operation that names none */
+    public record Settings(
+            String name, String zone, int lanes, long requestMillis, FailureDetectionSettings detection) {
+        Heartbeat.Role role() {
+            return lanes == NO_LANES ? Heartbeat.Role.CONTROLLER : Heartbeat.Role.WORKER;
+        }
+    }
+
+    public ClusterNode(Settings settings, ClusterMembership membership, LineageSource lineages) {
+        this.settings = settings;
+        this.membership = membership;
+        this.lineages = lineages;
+        this.endpoint = membership.openEndpoint(
+                lineages::senderState,
+                new NodeRpcHandler(membership.maps(), lineages, this::execute, this::answerDoctor));
+        this.availability = new LostWorkerDetector(membership.nodeList(), membership.loop(), settings.detection());
+        this.view = new ClusterStateView(
+                membership.nodeList(), membership.maps(), availability, settings.name(), settings.role());
+        availability.start(membership.maps());
+    }
+
+    /** Call this before the node joins. */
+    public void host(ControllerRole hosted) {
+        controller = Optional.of(hosted);
+    }
+
+    /** Other nodes learn this URL, and may ask for the facts of a diagnosis. Call this before the node joins. */
+    public void onListening(String httpUrl, RpcHandler facts) {
+        url = httpUrl;
+        doctor = facts;
+    }
+
+    private Future<RpcResponse.CommandResult> execute(AdminCommand command) {
+        return controller.map(own -> own.execute(command)).orElseGet(() -> AdminCommandHandler.rejectAll(command));
+    }
+
+    private Future<RpcResponse> answerDoctor(MessageBatch.Sender from, RpcRequest request) {
+        return request instanceof RpcRequest.GetClock
+                ? Future.succeededFuture(
+                        new RpcResponse.Clock(membership.clock().systemMillis()))
+                : doctor.handle(from, request);
+    }
+
+    public Heartbeat heartbeat(OptionalInt number, Heartbeat.PartitionReport partitions, Heartbeat.StoreReport store) {
+        String session = membership.network().session();
+        return new Heartbeat(
+                new Heartbeat.Node(
+                        settings.role(),
+                        settings.name(),
+                        session,
+                        number,
+                        settings.lanes(),
+                        url,
+                        settings.zone(),
+                        Release.OWN),
+                membership.maps().newest().map(Heartbeat.Cluster::of),
+                lineages.senderState().lineage(),
+                membership.maps().version(),
+                partitions,
+                store,
+                controller.map(ControllerRole::eligibleForMillis).orElse(0L),
+                membership.loop().nowMillis());
+    }
+
+    /** Opens the endpoint of a gateway that shares a lane's loop. Call this on that loop. */
+    public RpcEndpoint openGatewayEndpoint(int lane, NodeLoop loop) {
+        return membership.openEndpoint(
+                EventBusAddresses.gatewayEndpoint(lane),
+                loop,
+                lineages::senderState,
+                NodeRpcHandler.responsesOnly(lineages));
+    }
+
+    /** Creates a gateway, and keeps it informed of maps and leaders. Call this on the endpoint's loop. */
+    public Gateway openGateway(NodeLoop loop, RpcEndpoint own) {
+        Gateway gateway = createGateway(loop, own);
+        if (loop == membership.loop()) {
+            inform(gateway, Runnable::run);
+        } else {
+            membership.loop().execute(() -> inform(gateway, loop));
+        }
+        return gateway;
+    }
+
+    /** The caller must give the gateway its maps. */
+    public Gateway createGateway(NodeLoop loop, RpcEndpoint own) {
+        // Idempotency keys must be unique but not secret, so a fast generator is enough.
+        SplittableRandom random = new SplittableRandom(loop.random().nextLong());
+        return new Gateway(
+                random.nextInt(),
+                GatewaySettings.DEFAULTS.withDefaultTimeout(settings.requestMillis()),
+                loop,
+                random::nextLong,
+                new RpcWorkerClient(own, loop, membership.directory(), view, MAP_TIMEOUT_MILLIS));
+    }
+
+    private void inform(Gateway gateway, Executor loop) {
+        membership.maps().onNewer(map -> loop.execute(() -> gateway.updateMap(map)));
+        membership.onHeartbeat((sender, heartbeat) -> heartbeat
+                .node()
+                .number()
+                .ifPresent(number -> loop.execute(
+                        () -> gateway.onHeartbeat(number, heartbeat.partitions().leaderBallots()))));
+    }
+
+    public int lanes() {
+        return settings.lanes();
+    }
+
+    public ClusterMembership membership() {
+        return membership;
+    }
+
+    public RpcEndpoint endpoint() {
+        return endpoint;
+    }
+
+    public LostWorkerDetector availability() {
+        return availability;
+    }
+
+    public ClusterInfo view() {
+        return view;
+    }
+
+    public Optional<ControllerRole> controller() {
+        return controller;
+    }
+}

@@ -1,0 +1,233 @@
+package io.trivet.worker.role;
+
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.watch.WatchFeed;
+import io.trivet.worker.store.StoreException;
+import io.vertx.core.json.Json;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs and counts the events of a lane, and forwards chosen rows to its {@link WatchFeed}. */
+final class LaneEvents implements ConsensusListener {
+    private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
+
+    private final Consumer<StoreException> fatalErrorHandler;
+    private final IntConsumer damageHandler;
+    private final Counters counters;
+    private final WatchFeed watchFeed;
+    private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
+    private final Set<Integer> led = new HashSet<>();
+    private final Set<Integer> inDoubt = new HashSet<>();
+    private Optional<ClusterMap> map = Optional.empty();
+    private String lastProblem = "";
+
+    LaneEvents(
+            Counters counters,
+            WatchFeed watchFeed,
+            IntConsumer damageHandler,
+            Consumer<StoreException> fatalErrorHandler) {
+        this.counters = counters;
+        this.watchFeed = watchFeed;
+        this.damageHandler = damageHandler;
+        this.fatalErrorHandler = fatalErrorHandler;
+    }
+
+    WatchFeed watchFeed() {
+        return watchFeed;
+    }
+
+    Map<Integer, Integer> syncedEpochs() {
+        return Map.copyOf(syncedEpochs);
+    }
+
+    void onNewMap(ClusterMap newest) {
+        map = Optional.of(newest);
+    }
+
+    void onConnected(int lane) {
+        LOG.info("Storage thread {} is connected to PostgreSQL", lane);
+        lastProblem = "";
+    }
+
+    /** Logs each problem once, however many reconnects fail with it. */
+    void onDisconnected(int lane, String reason) {
+        if (!reason.equals(lastProblem)) {
+            LOG.warn(
+                    "Storage thread {} cannot use PostgreSQL and serves nothing until it reconnects: {}", lane, reason);
+            lastProblem = reason;
+        }
+    }
+
+    void onStalled(int lane, String reason) {
+        LOG.warn("Storage thread {} gives up its leaderships: {}. If this repeats, raise STALL_LIMIT.", lane, reason);
+    }
+
+    void onStallEnded(int lane) {
+        LOG.info("Storage thread {} can lead again: PostgreSQL is answering", lane);
+    }
+
+    /** Reports that the worker must exit, because its database is damaged or belongs to another process. */
+    void onFatalError(StoreException failure) {
+        fatalErrorHandler.accept(failure);
+    }
+
+    /** The previous leader has stepped down for this worker, so the coming election is not a failover. */
+    void onHandover(int partition) {
+        led.add(partition);
+    }
+
+    @Override
+    public void onElected(int partition, Ballot ballot, PartitionConfig config) {
+        // A leader is elected again whenever it renews its ballot, as it does before a purge.
+        if (led.add(partition) && prefersAnotherLeader(partition, ballot.worker())) {
+            counters.failovers().increment();
+        }
+        LOG.debug("Leading partition {} with ballot {}", partition, ballot);
+    }
+
+    private boolean prefersAnotherLeader(int partition, int leader) {
+        return partition != ClusterMap.MAP_PARTITION
+                && map.filter(known -> known.assignment(partition).preferredLeader() != leader)
+                        .isPresent();
+    }
+
+    @Override
+    public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
+        led.remove(partition);
+        syncedEpochs.remove(partition);
+        inDoubt.remove(partition);
+        watchFeed.onLeadershipEnded(partition);
+        LOG.debug("Stopped leading partition {}: {}", partition, reason);
+    }
+
+    @Override
+    public void onSynced(int partition, Ballot ballot) {
+        syncedEpochs.put(partition, ballot.epoch());
+    }
+
+    @Override
+    public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
+        counters.rowsCommitted().increment();
+        watchFeed.onChosen(partition, key, row);
+    }
+
+    @Override
+    public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
+        watchFeed.onBallotRenewed(partition, to, kept);
+    }
+
+    @Override
+    public void onVerified(int partition, Ballot ballot) {
+        watchFeed.onVerified(partition);
+        LOG.debug("Verified partition {}", partition);
+    }
+
+    @Override
+    public void onIntentOverdue(int partition) {
+        counters.overdueIntents().increment();
+    }
+
+    @Override
+    public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
+        counters.rowsPurged().increment();
+    }
+
+    @Override
+    public void onConflictingRows(int partition) {
+        counters.rowConflicts().increment();
+        LOG.error(
+                "Partition {} has two different rows with the same stamp, so this worker has stopped serving it. "
+                        + "Replace this worker and report a bug.",
+                partition);
+    }
+
+    @Override
+    public void onLeaderDamaged(int partition, Bytes key) {
+        counters.damagedPartitions().increment();
+        damageHandler.accept(partition);
+        LOG.error(
+                "The database of this worker has lost a write to the key {}, so this worker stops leading partition {}."
+                        + " The other replicas restore that write. Check the disk, and refill this worker.",
+                quote(key),
+                partition);
+    }
+
+    @Override
+    public void onScrubDifference(int partition, Bytes key, int worker) {
+        counters.scrubDifferences().increment();
+        LOG.warn(
+                "The scrub has found that this worker and {} differ in the key {} of partition {}, so a database is"
+                        + " damaged. It is that of {}, unless this worker reports a lost write.",
+                nameOf(worker),
+                quote(key),
+                partition,
+                nameOf(worker));
+    }
+
+    /** The repair asks again every second, so only the first doubt of a leadership is logged. */
+    @Override
+    public void onRowInDoubt(int partition, Bytes key, int worker) {
+        if (inDoubt.add(partition)) {
+            LOG.info(
+                    "{} has a newer write to the key {} of partition {} than this worker. Too few replicas answer to"
+                            + " tell whether that write was confirmed, so it is kept.",
+                    nameOf(worker),
+                    quote(key),
+                    partition);
+        }
+    }
+
+    private String nameOf(int worker) {
+        return map.flatMap(known -> known.worker(worker)).map(WorkerInfo::name).orElse("worker " + worker);
+    }
+
+    /** A key could otherwise forge a line of the log. */
+    private static String quote(Bytes key) {
+        return Json.encode(key.text());
+    }
+
+    @Override
+    public void onInternalError(int partition, Throwable bug) {
+        LOG.error("Internal error in partition {}. Please report this as a bug.", partition, bug);
+    }
+
+    @Override
+    public void onRoundsExhausted(int partition) {
+        LOG.warn("Partition {} has run out of ballots. It cannot elect a leader until it gets a new epoch.", partition);
+    }
+
+    /** Written on the lane's event loop, read from any thread. */
+    record Counters(
+            LongAdder failovers,
+            LongAdder rowsCommitted,
+            LongAdder rowsPurged,
+            LongAdder rowConflicts,
+            LongAdder scrubDifferences,
+            LongAdder damagedPartitions,
+            LongAdder overdueIntents) {
+        Counters() {
+            this(
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder());
+        }
+    }
+}

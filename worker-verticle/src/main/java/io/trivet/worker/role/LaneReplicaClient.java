@@ -1,0 +1,158 @@
+package io.trivet.worker.role;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaLatency;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.topology.RoundTrips;
+import io.trivet.membership.AddressLookup;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.RpcEndpoint;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends a lane's requests to replicas: by RPC to other workers, and directly to the lane's own replicas. */
+final class LaneReplicaClient implements ReplicaClient {
+    /** The minimum time before a request that may carry a large value is resent to the same worker. */
+    private static final long LARGE_RESEND_MILLIS = 1_000;
+
+    /** Limits how long a lost request with a large row occupies memory. */
+    private static final long LARGE_TIMEOUT_MILLIS = 5_000;
+
+    /** Half of the time that a leader has to answer a probe. */
+    private static final long PROBE_RESEND_MILLIS = 50;
+
+    private final AddressLookup directory;
+    private final Scheduler scheduler;
+    private final ReplicaLatency latency;
+    private final Map<Sent, Long> unanswered = new HashMap<>();
+    private final long timeoutMillis;
+    private Optional<RpcEndpoint> endpoint = Optional.empty();
+    private Optional<LaneReplicas> localReplicas = Optional.empty();
+    private int self;
+
+    /** Compares requests by identity: a later, equal request needs its own response. */
+    private record Sent(int worker, ReplicaRequest request) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Sent sent && worker == sent.worker && request == sent.request;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(request) + worker;
+        }
+    }
+
+    LaneReplicaClient(AddressLookup directory, Scheduler scheduler, long timeoutMillis) {
+        this.scheduler = scheduler;
+        this.directory = directory;
+        this.timeoutMillis = timeoutMillis;
+        this.latency = new ReplicaLatency(scheduler, directory::roundTrips);
+    }
+
+    /** Breaks a construction cycle: the endpoint delivers requests to the lane, and the lane sends through it. */
+    void setEndpoint(RpcEndpoint laneEndpoint) {
+        endpoint = Optional.of(laneEndpoint);
+    }
+
+    void setLocalReplicas(int worker, LaneReplicas replicas) {
+        self = worker;
+        localReplicas = Optional.of(replicas);
+    }
+
+    @Override
+    public boolean isSlow(int worker) {
+        return directory.isSlow(worker);
+    }
+
+    @Override
+    public RoundTrips roundTrips() {
+        return directory.roundTrips();
+    }
+
+    /** Other workers may have a different number of lanes, so the result depends on the partition. */
+    @Override
+    public String laneOf(int worker, int partition) {
+        return worker == self ? "" : directory.laneAddress(worker, partition).orElse("");
+    }
+
+    @Override
+    public boolean isUnreachable(int worker) {
+        return worker != self && directory.laneAddresses(worker).isEmpty();
+    }
+
+    @Override
+    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        RpcRequest.ToReplica call = new RpcRequest.ToReplica(request);
+        if (request instanceof ReplicaRequest.ProbeLeader) {
+            return sendTwice(worker, call);
+        }
+        boolean mayBeLarge = request instanceof ReplicaRequest.Read || call.heapBytes() > KeyState.Content.LARGE_BYTES;
+        long resendMillis = Math.max(adaptiveTimeoutMillis(), mayBeLarge ? LARGE_RESEND_MILLIS : 0);
+        return resendMillis > ConsensusSettings.Times.DEFAULT.resendMillis()
+                ? sendUnlessPending(worker, call, resendMillis)
+                : sendOnce(worker, call);
+    }
+
+    @Override
+    public long adaptiveTimeoutMillis() {
+        return latency.expectedMillis();
+    }
+
+    @Override
+    public long responsesFrom(int worker) {
+        return latency.responsesFrom(worker);
+    }
+
+    long expectedCommitMillis() {
+        return latency.expectedCommitMillis();
+    }
+
+    /** The first probe may be lost on a connection that has just broken. The second can use a newly found relay. */
+    private Future<ReplicaResponse> sendTwice(int worker, RpcRequest.ToReplica call) {
+        Promise<ReplicaResponse> answer = Promise.promise();
+        sendOnce(worker, call).onSuccess(answer::tryComplete);
+        scheduler.schedule(Math.max(PROBE_RESEND_MILLIS, adaptiveTimeoutMillis() / 2), () -> {
+            if (!answer.future().isComplete()) {
+                sendOnce(worker, call).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
+            }
+        });
+        return answer.future();
+    }
+
+    /** Leaders resend requests quickly. Under load, or with large values, that would slow a replica further. */
+    private Future<ReplicaResponse> sendUnlessPending(int worker, RpcRequest.ToReplica call, long resendMillis) {
+        Sent sent = new Sent(worker, call.request());
+        Long since = unanswered.get(sent);
+        if (since != null && (worker == self || scheduler.nowMillis() - since < resendMillis)) {
+            return Future.failedFuture("the same request is still in flight");
+        }
+        unanswered.put(sent, scheduler.nowMillis());
+        return sendOnce(worker, call).andThen(answered -> unanswered.remove(sent));
+    }
+
+    private Future<ReplicaResponse> sendOnce(int worker, RpcRequest.ToReplica call) {
+        ReplicaRequest request = call.request();
+        if (worker == self && localReplicas.isPresent()) {
+            return localReplicas.get().handle(request);
+        }
+        long timeLimit = call.heapBytes() > KeyState.Content.LARGE_BYTES
+                ? Math.min(timeoutMillis, LARGE_TIMEOUT_MILLIS)
+                : timeoutMillis;
+        return directory
+                .laneAddress(worker, request.partition())
+                .flatMap(address -> endpoint.map(from -> from.send(address, call, timeLimit)))
+                .map(sent -> latency.measure(worker, request, sent))
+                .orElseGet(() -> Future.failedFuture("worker " + worker + " is not reachable"))
+                .map(response -> ((RpcResponse.FromReplica) response).response());
+    }
+}

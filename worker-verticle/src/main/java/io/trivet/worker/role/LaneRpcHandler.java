@@ -1,0 +1,182 @@
+package io.trivet.worker.role;
+
+import io.trivet.core.backup.BackupRequestHandler;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.link.LinkRequestHandler;
+import io.trivet.core.link.LinkSettings;
+import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.watch.WatchFeed;
+import io.trivet.transport.message.Heartbeat.Status;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
+import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.transport.rpc.RpcHandler;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/** Handles the RPC requests that are addressed to a lane. */
+final class LaneRpcHandler implements RpcHandler {
+    private final Lane lane;
+    private final LaneKeyListing keyListing;
+    private final StoredRowReader storedRows;
+    private final WatchFeed watchFeed;
+    private final BackupRequestHandler backups;
+    private final LinkRequestHandler linkRequests;
+    private final LargeValueSizes valueSizes = new LargeValueSizes();
+    private final Map<UUID, DatabaseLineage> seenLineages = new HashMap<>();
+
+    LaneRpcHandler(Lane lane, LaneKeyListing keyListing, WatchFeed watchFeed, BackupRequestHandler backups) {
+        this.lane = lane;
+        this.keyListing = keyListing;
+        this.storedRows = new StoredRowReader(lane);
+        this.watchFeed = watchFeed;
+        this.backups = backups;
+        this.linkRequests = new LinkRequestHandler(lane::replicas, LinkSettings.DEFAULTS);
+    }
+
+    @Override
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+        if (request instanceof RpcRequest.ToReplica replicaCall) {
+            return handleReplicaRequest(replicaCall.request()).map(RpcResponse.FromReplica::new);
+        } else if (request instanceof RpcRequest.Execute execution) {
+            return execute(execution.request()).map(RpcResponse.Executed::new);
+        } else if (request instanceof RpcRequest.ListKeys listing) {
+            return keyListing.list(listing.query()).map(page -> new RpcResponse.KeyPage(page, true));
+        } else if (request instanceof RpcRequest.Mark marking) {
+            return keyListing.mark(marking.mark()).map(RpcResponse.Marked::new);
+        } else if (request instanceof RpcRequest.GetStoredRow stored) {
+            return storedRows.read(stored).map(RpcResponse.StoredRow::new);
+        } else if (request instanceof RpcRequest.ListStoredKeys page) {
+            return storedRows.list(page).map(listed -> listed);
+        } else if (request instanceof RpcRequest.TakeLeadership lead) {
+            return lead(lead.partition());
+        } else if (request instanceof RpcRequest.TransferLeadership transfer) {
+            return transferLeadership(transfer.partition(), transfer.targetWorker());
+        } else if (request instanceof RpcRequest.PollChanges watch) {
+            return watchFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
+        } else if (request instanceof RpcRequest.Backup backup) {
+            return backups.handle(backup.request()).map(RpcResponse.BackupPart::new);
+        } else if (request instanceof RpcRequest.Link link) {
+            return linkRequests.handle(link.request()).map(RpcResponse.LinkPage::new);
+        } else if (request instanceof RpcRequest.Ping) {
+            return Future.succeededFuture(new RpcResponse.Ok());
+        }
+        return Future.failedFuture("unsupported request for a lane");
+    }
+
+    @Override
+    public void onResponseBatch(MessageBatch.Sender from) {
+        from.state()
+                .lineage()
+                .ifPresent(lineage -> seenLineages.merge(lineage.identity(), lineage, DatabaseLineage::merge));
+    }
+
+    /** Returns the lineages that other workers have reported since the last call. */
+    Map<UUID, DatabaseLineage> drainSeenLineages() {
+        Map<UUID, DatabaseLineage> taken = Map.copyOf(seenLineages);
+        seenLineages.clear();
+        return taken;
+    }
+
+    /** Fails while the database is unavailable. The leader must not mistake that for a refusal by the acceptor. */
+    private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest request) {
+        if (request instanceof ReplicaRequest.Accept accept) {
+            accept.entries()
+                    .forEach(entry -> valueSizes.record(
+                            entry.key(), entry.row().state().content().length()));
+        }
+        return lane.replicas()
+                .map(replicas -> replicas.handle(request))
+                .orElseGet(() -> Future.failedFuture(lane.problem()));
+    }
+
+    private Future<OperationResponse> execute(OperationRequest request) {
+        return lane.replicas()
+                .filter(replicas -> lane.status() == Status.HEALTHY)
+                .map(replicas -> execute(replicas, request))
+                .orElseGet(
+                        () -> Future.succeededFuture(new OperationResponse(Rejected.notLeader(Rejected.NO_HINT), 0)));
+    }
+
+    private Future<OperationResponse> execute(LaneReplicas replicas, OperationRequest request) {
+        Bytes key = request.operation().key();
+        if (request.operation().action() instanceof Operation.Action.Put put) {
+            valueSizes.record(key, put.value().length());
+        }
+        if (!(request.operation().action() instanceof Operation.Action.Get get)) {
+            return replicas.execute(request);
+        }
+        if (!get.accepts(valueSizes.size(key))
+                && replicas.activeLeader(request.partition()).isPresent()) {
+            return Future.succeededFuture(
+                    new OperationResponse(new OperationOutcome.TooLarge(valueSizes.size(key)), 0));
+        }
+        return replicas.execute(request).onSuccess(response -> recordSize(key, response.outcome()));
+    }
+
+    private void recordSize(Bytes key, OperationOutcome outcome) {
+        if (outcome instanceof OperationOutcome.TooLarge large) {
+            valueSizes.record(key, large.size());
+        } else if (outcome instanceof OperationOutcome.Found found) {
+            valueSizes.record(
+                    key, found.row().map(row -> row.state().content().length()).orElse(0));
+        }
+    }
+
+    private Future<RpcResponse> lead(int partition) {
+        lane.acceptHandover(partition);
+        return Future.succeededFuture(new RpcResponse.Ok());
+    }
+
+    private Future<RpcResponse> transferLeadership(int partition, int to) {
+        return lane.replicas()
+                .filter(replicas -> replicas.activeLeader(partition).isPresent())
+                .map(replicas -> replicas.transferLeadership(partition, to))
+                .orElseGet(() -> Future.failedFuture("this worker does not lead partition " + partition))
+                .map(done -> new RpcResponse.Ok());
+    }
+
+    /**
+     * Remembers the sizes of large values, so that a leader can report a size without loading the value. A size is only
+     * a hint. If it is wrong or missing, a read takes longer but is still correct.
+     */
+    static final class LargeValueSizes {
+        private static final int SLOTS = 1 << 16;
+
+        /** Each slot holds the hash of a key and the size of its value. Empty until the first large value. */
+        private long[] slots = {};
+
+        void record(Bytes key, int size) {
+            if (size > KeyState.Content.LARGE_BYTES) {
+                if (slots.length == 0) {
+                    slots = new long[SLOTS];
+                }
+                slots[slot(key)] = (long) key.hashCode() << Integer.SIZE | size;
+            } else if (size(key) > 0) {
+                slots[slot(key)] = 0;
+            }
+        }
+
+        /** Returns 0 if the value is small or unknown. */
+        int size(Bytes key) {
+            long entry = slots.length == 0 ? 0 : slots[slot(key)];
+            return entry != 0 && entry >> Integer.SIZE == key.hashCode() ? (int) entry : 0;
+        }
+
+        private static int slot(Bytes key) {
+            return key.hashCode() & SLOTS - 1;
+        }
+    }
+}

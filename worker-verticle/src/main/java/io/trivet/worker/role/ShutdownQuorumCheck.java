@@ -1,0 +1,74 @@
+package io.trivet.worker.role;
+
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.Quorum;
+import io.trivet.core.topology.WorkerInfo.State;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.membership.NodeList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Checks whether a partition or the cluster map would lose its quorum if this worker stopped. */
+final class ShutdownQuorumCheck {
+    private final NodeList nodes;
+
+    ShutdownQuorumCheck(NodeList nodes) {
+        this.nodes = nodes;
+    }
+
+    WorkerSet healthyOthers(int self, ClusterMap map) {
+        return WorkerSet.of(others(self, map).filter(nodes::canLead).toArray());
+    }
+
+    /**
+     * Returns the previously healthy workers that count as staying, once all leaving workers have announced themselves.
+     * If several leave together, higher numbers go first. Lower numbers count as staying, because their own check keeps
+     * them running if they are needed.
+     */
+    WorkerSet staying(int self, WorkerSet healthy) {
+        return WorkerSet.of(healthy.stream()
+                .filter(other -> nodes.canLead(other) || other < self && nodes.isLeaving(other))
+                .toArray());
+    }
+
+    /**
+     * Returns the reason why this worker must stay, if there is one. If all other workers are leaving or have left, the
+     * whole cluster is shutting down and no worker waits.
+     */
+    Optional<String> objectionToLeaving(int self, ClusterMap map, WorkerSet others) {
+        if (others(self, map).allMatch(nodes::isLeaving)) {
+            return Optional.empty();
+        }
+        long partitions = map.partitions().stream()
+                .filter(assignment -> isNeeded(self, assignment.config(), others))
+                .count();
+        boolean neededForMap = isNeeded(self, map.mapVoters(), others);
+        return partitions == 0 && !neededForMap ? Optional.empty() : Optional.of(describe(partitions, neededForMap));
+    }
+
+    private static IntStream others(int self, ClusterMap map) {
+        return map.workers().stream()
+                .filter(worker -> worker.state() != State.REMOVED)
+                .mapToInt(worker -> worker.number())
+                .filter(number -> number != self);
+    }
+
+    private static boolean isNeeded(int self, PartitionConfig config, WorkerSet others) {
+        return config.isReplica(self) && !Quorum.of(config).isReachedBy(others);
+    }
+
+    private static String describe(long partitions, boolean neededForMap) {
+        List<String> effects = new ArrayList<>();
+        if (partitions > 0) {
+            effects.add(partitions + (partitions == 1 ? " partition" : " partitions") + " would not be served");
+        }
+        if (neededForMap) {
+            effects.add("the cluster map could not be changed");
+        }
+        return "Without this worker " + String.join(", and ", effects)
+                + ": too few other replicas are healthy. The worker keeps running. Retry when they are back.";
+    }
+}

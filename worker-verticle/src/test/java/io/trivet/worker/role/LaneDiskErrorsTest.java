@@ -1,0 +1,47 @@
+package io.trivet.worker.role;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.StoreException.Kind;
+import org.junit.jupiter.api.Test;
+
+class LaneDiskErrorsTest {
+    private static final StoreException ERROR = new StoreException(Kind.DISK_ERROR, "Input/output error");
+
+    private final ManualScheduler scheduler = new ManualScheduler();
+    private final Lane.DiskErrors errors = new Lane.DiskErrors(scheduler);
+
+    private Kind kindAfterErrors(int times, long intervalMillis) {
+        Throwable result = ERROR;
+        for (int i = 0; i < times; i++) {
+            scheduler.advance(intervalMillis);
+            result = errors.escalate(ERROR);
+            assertTrue(result.getMessage().contains("Input/output error"));
+        }
+        return ((StoreException) result).kind();
+    }
+
+    @Test
+    void occasionalErrorsAreNotFatal() {
+        assertEquals(Kind.DISK_ERROR, kindAfterErrors(Lane.DiskErrors.LIMIT - 1, 2_500));
+        scheduler.advance(Lane.DiskErrors.WINDOW_MILLIS);
+        assertEquals(Kind.DISK_ERROR, kindAfterErrors(Lane.DiskErrors.LIMIT - 1, 2_500));
+    }
+
+    @Test
+    void frequentErrorsMeanDamage() {
+        assertEquals(Kind.DAMAGED, kindAfterErrors(Lane.DiskErrors.LIMIT, 2_500));
+    }
+
+    @Test
+    void ignoresOtherFailures() {
+        StoreException other = new StoreException(Kind.STATEMENT_FAILED, "another reason");
+        for (int i = 0; i < 2 * Lane.DiskErrors.LIMIT; i++) {
+            assertSame(other, errors.escalate(other));
+        }
+    }
+}
