@@ -20,11 +20,21 @@
   </properties>
 
   <dependencies>
-    <!-- For the bytes of the messages. -->
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-worker-verticle</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-controller-verticle</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-cluster</artifactId>
       <version>${project.version}</version>
+      <type>test-jar</type>
     </dependency>
     <!-- For virtual time and in-memory storage. -->
     <dependency>

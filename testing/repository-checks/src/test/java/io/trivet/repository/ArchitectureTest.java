@@ -63,6 +63,30 @@ final class ArchitectureTest {
         assertEquals(List.of(), uses);
     }
 
+    /** The simulation runs these packages, and could not replay a run in which they had used the real machine. */
+    @Test
+    void theDecidingClassesUseNoClockNoThreadAndNoInputOrOutput() throws IOException {
+        assertEquals(List.of(), usesOfTheMachine("core(\\..+)?|membership|node|transport\\.(rpc|message)|.+\\.role"));
+        assertTrue(usesOfTheMachine("scheduler").contains("VertxScheduler.java uses System.nanoTime"));
+    }
+
+    private static List<String> usesOfTheMachine(String packages) throws IOException {
+        String machine = String.join(
+                "|",
+                "System\\.(?:nanoTime|currentTimeMillis|getenv)|\\w+\\.now\\(\\)|\\.timeout\\(|VertxScheduler",
+                "SecureRandom|ThreadLocalRandom|randomUUID|Math\\.random|new \\w*Random\\(\\)",
+                "new Thread\\b|Thread\\.sleep|Executors|CompletableFuture|parallelStream",
+                "java\\.net\\.\\w*(?:Socket|Inet|http)|java\\.nio\\.(?:channels|file\\.Files)|java\\.io\\.File",
+                "io\\.vertx\\.(?:core\\.(?:Vertx|Context|http|net)|sqlclient|pgclient)|com\\.hazelcast");
+        List<String> uses = new ArrayList<>();
+        for (Path file : productFiles()) {
+            if (packageOf(file).matches(packages)) {
+                findAll(file, "(" + machine + ")").forEach(use -> uses.add(file.getFileName() + " uses " + use));
+            }
+        }
+        return uses;
+    }
+
     @Test
     void theDocumentDescribesEveryFolder() throws IOException {
         Set<String> folders = new TreeSet<>();

@@ -1,7 +1,7 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.run.RunOptions;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Combines the digests of a range of seeds into one number. A refactoring must leave that number unchanged. */
@@ -20,7 +20,7 @@ final class BehaviourDigest {
                         options.threads,
                         first,
                         seed -> seed < end,
-                        seed -> Simulation.run(seed, runOptions),
+                        seed -> new Simulator.Direct().run(seed, runOptions),
                         outcome -> sum.addAndGet(outcome.digest()))
                 .run(() -> {});
         return "%016x".formatted(sum.get());

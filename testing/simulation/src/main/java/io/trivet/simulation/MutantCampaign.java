@@ -1,10 +1,10 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
 import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.Map;

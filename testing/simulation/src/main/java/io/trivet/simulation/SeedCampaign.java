@@ -1,9 +1,9 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.RunResult;
-import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunResult;
 import java.io.PrintWriter;
 import java.util.function.LongPredicate;
 
@@ -43,7 +43,12 @@ final class SeedCampaign {
         LongPredicate wanted = seed -> seed < end && elapsedSeconds() < limitSeconds;
         RunOptions runOptions = options.runOptions();
         startNanos = System.nanoTime();
-        new SeedRunner(options.threads, firstSeed, wanted, seed -> Simulation.run(seed, runOptions), this::add)
+        new SeedRunner(
+                        options.threads,
+                        firstSeed,
+                        wanted,
+                        seed -> new Simulator.Direct().run(seed, runOptions),
+                        this::add)
                 .run(() -> out.println(progress(end)));
         printSummary();
         return violations == 0;

@@ -1,9 +1,9 @@
 package io.trivet.simulation;
 
 import io.trivet.core.data.Precondition;
-import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.run.RunResult;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;

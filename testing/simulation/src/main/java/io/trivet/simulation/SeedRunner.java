@@ -1,6 +1,6 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.RunResult;
+import io.trivet.simulation.run.RunResult;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,11 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
+import io.trivet.simulation.run.RunOptions;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -56,6 +57,9 @@ final class SimulateOptions {
     @Option(names = "--upgrades", description = "Add a rolling upgrade and a rollback, and select their mutants.")
     boolean upgrades;
 
+    @Option(names = "--nodes", description = "Run the real workers and controllers, and select their mutants.")
+    boolean nodes;
+
     @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
     private boolean quick;
 
@@ -92,6 +96,13 @@ final class SimulateOptions {
     }
 
     private List<Mutant> candidates() {
+        if (nodes) {
+            // A name may also select a mutant of the protocol.
+            return mutant.isPresent()
+                    ? Stream.concat(Mutants.nodes().stream(), Mutants.protocol().stream())
+                            .toList()
+                    : Mutants.nodes();
+        }
         if (upgrades) {
             return Mutants.upgrades();
         }
@@ -102,12 +113,14 @@ final class SimulateOptions {
     }
 
     RunOptions runOptions() {
-        return new RunOptions(operations, watch, backups || transactions, transactions, sites, upgrades, false, false);
+        return new RunOptions(
+                operations, watch, backups || transactions, transactions, sites, upgrades, nodes, false, false);
     }
 
     String replayCommand(long seed) {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
         return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "")
-                + (transactions ? " --transactions" : "") + (sites ? " --sites" : "") + (upgrades ? " --upgrades" : "");
+                + (transactions ? " --transactions" : "") + (sites ? " --sites" : "") + (upgrades ? " --upgrades" : "")
+                + (nodes ? " --nodes" : "");
     }
 }

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -68,18 +69,15 @@ final class DeterminismIT {
     }
 
     /** Identity hash codes and the iteration order of {@code Set.of} differ between JVMs. */
-    @Test
-    void anotherProcessMakesTheSameTrace() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"--seed 42 --all", "--nodes --digest --seeds 10"})
+    void anotherProcessMakesTheSameRun(String arguments) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String[] options = {"--seed", "42", "--all"};
-        Process process = new ProcessBuilder(
-                        java,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SimulateCommand.class.getName(),
-                        options[0],
-                        options[1],
-                        options[2])
+        String[] options = arguments.split(" ");
+        List<String> command = new ArrayList<>(
+                List.of(java, "-cp", System.getProperty("java.class.path"), SimulateCommand.class.getName()));
+        command.addAll(List.of(options));
+        Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String there = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

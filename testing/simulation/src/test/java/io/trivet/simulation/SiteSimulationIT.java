@@ -3,10 +3,10 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.RunResult;
-import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ final class SiteSimulationIT {
     void linkedSitesKeepTheirRules() {
         RunCounters total = new RunCounters();
         for (long seed = 0; seed < SEEDS; seed++) {
-            RunResult result = Simulation.run(seed, RunOptions.DEFAULT.withSites());
+            RunResult result = new Simulator.Direct().run(seed, RunOptions.DEFAULT.withSites());
             assertEquals(Optional.empty(), result.violation(), "seed " + seed);
             total.add(result.counters());
         }
@@ -36,7 +36,7 @@ final class SiteSimulationIT {
     @ParameterizedTest
     @ValueSource(longs = {5_230_139_942L, 1_023_458, 1_023_987})
     void writesFromBeforeThePlanRaiseNoFalseAlarm(long seed) {
-        RunResult result = Simulation.run(seed, RunOptions.DEFAULT.withSites());
+        RunResult result = new Simulator.Direct().run(seed, RunOptions.DEFAULT.withSites());
         assertEquals(Optional.empty(), result.violation());
     }
 }

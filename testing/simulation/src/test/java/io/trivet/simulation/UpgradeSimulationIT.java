@@ -3,10 +3,10 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

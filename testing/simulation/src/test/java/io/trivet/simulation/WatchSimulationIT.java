@@ -3,9 +3,9 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.RunOptions;
 import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.Optional;
 import java.util.function.Supplier;
 

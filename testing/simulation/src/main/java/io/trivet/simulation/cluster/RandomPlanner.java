@@ -6,6 +6,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.cluster.SimControllerProcess.LastHeartbeat;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

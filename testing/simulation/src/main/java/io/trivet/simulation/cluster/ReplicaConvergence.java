@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * Checks that, after healing, all voters converge on the same rows and removed replicas store none. Reads cannot show
  * this, because they are correct as long as a quorum is.
  */
-final class ReplicaConvergence {
+public final class ReplicaConvergence {
     private static final int COMPARE_INTERVAL_MILLIS = 20;
     /** Real workers start elections for leaderless partitions. In the simulation, this class does. */
     private static final int ELECTION_INTERVAL_MILLIS = 500;
@@ -23,7 +23,7 @@ final class ReplicaConvergence {
     private long nextElectionAt;
     private Optional<String> difference = Optional.of("the replicas were never compared");
 
-    ReplicaConvergence(SimCluster cluster) {
+    public ReplicaConvergence(SimCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -38,7 +38,7 @@ final class ReplicaConvergence {
         return difference.isEmpty();
     }
 
-    void electMissingLeaders() {
+    public void electMissingLeaders() {
         if (cluster.time().now() >= nextElectionAt) {
             nextElectionAt = cluster.time().now() + ELECTION_INTERVAL_MILLIS;
             electMissingLeaders(newestMap());

@@ -17,6 +17,7 @@ import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.history.BackupCut;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
+import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;

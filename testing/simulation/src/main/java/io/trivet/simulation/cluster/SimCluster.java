@@ -3,16 +3,13 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.data.Operation;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Precondition;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
-import io.trivet.fixture.VirtualTime;
-import io.trivet.simulation.history.CallHistory;
-import io.trivet.simulation.history.CallResult;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.workload.TestedCluster;
 import io.trivet.simulation.world.SimLatency;
 import io.trivet.simulation.world.SimStoreOptions;
 import io.vertx.core.Future;
@@ -25,36 +22,24 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Holds the nodes, network, clock and checkers of one run. A worker's network address is its number. */
-final class SimCluster {
+/** Holds the modelled nodes and the network of one run. A worker's network address is its number. */
+public final class SimCluster extends TestedCluster {
     static final int FIRST_CONTROLLER = 1_000;
     static final int FIRST_GATEWAY = 2_000;
 
     private final SimWorld world;
-    private final VirtualTime time;
     private final SeededRandom random;
-    private final RunProfile profile;
 
     private final Optional<WatchWorkload> watchWorkload;
     private final Optional<BackupWorkload> backupWorkload;
-    private final Optional<TransactionHistory> transactions;
     private final SimNetwork network;
     private final SimLatency latency;
-    private final RunTrace trace;
-    private final FencingCheck fencing = new FencingCheck();
-    private final Invariants invariants = new Invariants();
-    private final RunDigest digest;
-    private final RunCounters counters;
-    private final CallHistory history = new CallHistory();
     private final List<SimWorker> workers = new ArrayList<>();
     private final List<SimController> controllers = new ArrayList<>();
     private final List<SimGateway> gateways = new ArrayList<>();
     private final SeededRandom latencyRandom;
-    private long lastValue;
-    private int runningClients;
-    private boolean healed;
 
-    SimCluster(
+    public SimCluster(
             SimWorld world,
             SeededRandom random,
             RunProfile profile,
@@ -62,20 +47,13 @@ final class SimCluster {
             Optional<WatchWorkload> watchWorkload,
             Optional<BackupWorkload> backupWorkload) {
 
+        super(world.time(), profile, world.trace(), world.counters(), options.transactions());
         this.world = world;
-        this.time = world.time();
-        this.digest = new RunDigest(time);
-        this.counters = world.counters();
         this.random = random;
-        this.profile = profile;
 
         this.watchWorkload = watchWorkload;
         this.backupWorkload = backupWorkload;
-        this.trace = world.trace();
-        this.transactions = options.transactions() ? Optional.of(new TransactionHistory()) : Optional.empty();
-        transactions.ifPresent(history ->
-                invariants.onChosenRow((key, row) -> history.applied().onChosen(key, row)));
-        this.network = new SimNetwork(time, random.fork(), profile.network(), profile.slowdown());
+        this.network = new SimNetwork(time(), random.fork(), profile.network(), profile.slowdown());
         this.latencyRandom = random.fork();
         this.latency =
                 new SimLatency(latencyRandom.generator(), profile.faults().stallChance(), profile.slowdown());
@@ -94,13 +72,13 @@ final class SimCluster {
         return new UUID(random.nextLong(), random.nextLong());
     }
 
-    void start() {
+    public void start() {
         workers.forEach(SimWorker::start);
         controllers.forEach(SimController::start);
     }
 
     /** Sends a request to a worker, and its response back, over the simulated network. */
-    <T> Future<T> call(int from, int to, SimScheduler caller, Function<SimWorkerProcess, Future<T>> body) {
+    public <T> Future<T> call(int from, int to, SimScheduler caller, Function<SimWorkerProcess, Future<T>> body) {
         Promise<T> promise = Promise.promise();
         network.send(
                 from,
@@ -116,14 +94,14 @@ final class SimCluster {
     Future<ReplicaResponse> callReplica(SimWorkerProcess caller, int to, ReplicaRequest request) {
         Promise<ReplicaResponse> promise = Promise.promise();
         int from = caller.node().number();
-        digest.addReplicaRequest(from, to, request);
+        digest().addReplicaRequest(from, to, request);
         network.send(
                 from,
                 to,
                 () -> worker(to)
                         .deliver(process -> process.handle(request).onSuccess(answer -> {
                             DatabaseLineage lineage = process.reportLineage();
-                            digest.addReplicaResponse(to, from, answer);
+                            digest().addReplicaResponse(to, from, answer);
                             network.send(
                                     to,
                                     from,
@@ -183,18 +161,18 @@ final class SimCluster {
     }
 
     List<Integer> initialMapVoters() {
-        return IntStream.range(0, profile.shape().replicas()).boxed().toList();
+        return IntStream.range(0, profile().shape().replicas()).boxed().toList();
     }
 
     boolean isInitial(int number) {
-        return number < profile.shape().workers();
+        return number < profile().shape().workers();
     }
 
     SimWorker worker(int number) {
         return workers.get(number);
     }
 
-    List<SimWorker> workers() {
+    public List<SimWorker> workers() {
         return workers;
     }
 
@@ -202,74 +180,37 @@ final class SimCluster {
         return controllers;
     }
 
-    List<SimGateway> gateways() {
+    @Override
+    public String describe() {
+        return workers.stream().map(SimWorker::describe).toList() + " "
+                + workers.stream()
+                        .flatMap(node -> node.process().flatMap(SimWorkerProcess::map).stream())
+                        .map(map -> map.version() + " " + map.mapVoters() + map.partitions())
+                        .toList();
+    }
+
+    @Override
+    public List<SimGateway> gateways() {
         return gateways;
     }
 
-    SimGateway pickGateway(SeededRandom random) {
+    @Override
+    public SimGateway pickGateway(SeededRandom random) {
         return random.pick(gateways);
     }
 
-    FencingCheck fencing() {
-        return fencing;
-    }
-
-    int beginOperation(Bytes key, Operation.Action action, Precondition condition) {
-        counters.operations++;
-        return history.begin(key, OperationId.NONE, action, condition, nowMicros());
-    }
-
-    void finishOperation(int number, CallResult result) {
-        if (result instanceof CallResult.Unknown) {
-            counters.unknown++;
-        } else if (result instanceof CallResult.Failed) {
-            counters.failed++;
-        } else if (result instanceof CallResult.Wrote wrote && wrote.reply().isDecline()) {
-            counters.declined++;
-        }
-        history.finish(number, result, nowMicros());
-    }
-
-    /** Each event counts as one microsecond, so the history keeps the order of events within a millisecond. */
-    long nowMicros() {
-        return time.now() * 1_000 + Math.min(999, time.executedNow());
-    }
-
-    Bytes key(int number) {
-        return Bytes.utf8("k" + number);
-    }
-
-    long nextValue() {
-        return lastValue += 1_000;
-    }
-
-    void clientStarted() {
-        runningClients++;
-    }
-
-    void clientDone() {
-        runningClients--;
-    }
-
-    boolean areClientsDone() {
-        return runningClients == 0;
-    }
-
-    void heal() {
-        healed = true;
+    @Override
+    public void heal() {
+        super.heal();
         network.heal();
     }
 
-    boolean isHealed() {
-        return healed;
-    }
-
     SimLatency latency() {
-        return healed ? new SimLatency(latencyRandom.generator(), 0) : latency;
+        return isHealed() ? new SimLatency(latencyRandom.generator(), 0) : latency;
     }
 
     SimStoreOptions storeOptions() {
-        return SimStoreOptions.defaults(profile.shape().lanes());
+        return SimStoreOptions.defaults(profile().shape().lanes());
     }
 
     Optional<WatchWorkload> watchWorkload() {
@@ -280,47 +221,15 @@ final class SimCluster {
         return backupWorkload;
     }
 
-    Optional<TransactionHistory> transactions() {
-        return transactions;
-    }
-
     SimWorld world() {
         return world;
     }
 
-    VirtualTime time() {
-        return time;
-    }
-
-    SeededRandom random() {
+    public SeededRandom random() {
         return random;
-    }
-
-    RunProfile profile() {
-        return profile;
     }
 
     SimNetwork network() {
         return network;
-    }
-
-    RunDigest digest() {
-        return digest;
-    }
-
-    RunTrace trace() {
-        return trace;
-    }
-
-    Invariants invariants() {
-        return invariants;
-    }
-
-    RunCounters counters() {
-        return counters;
-    }
-
-    CallHistory history() {
-        return history;
     }
 }

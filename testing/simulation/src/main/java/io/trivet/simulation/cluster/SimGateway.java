@@ -1,22 +1,17 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.data.Ballot;
+import io.trivet.core.listing.ListingTransport;
 import io.trivet.core.routing.Gateway;
-import io.trivet.core.routing.GatewayRequest;
-import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.transaction.TransactionDriver;
-import io.trivet.core.transaction.TransactionOutcome;
-import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import io.trivet.simulation.workload.ClientGateway;
 import java.util.Map;
 import java.util.Optional;
 
 /** Runs the real {@link Gateway} on the simulated network. */
-final class SimGateway {
+public final class SimGateway implements ClientGateway {
     private final SimCluster cluster;
     private final int address;
     private final SimWallClock clock;
@@ -45,29 +40,15 @@ final class SimGateway {
     }
 
     /** Runs the task now, and again after each restart. */
-    void runOnEachStart(Runnable task) {
+    public void runOnEachStart(Runnable task) {
         onStart = task;
         task.run();
     }
 
-    /** Drops all operations in flight without answering their clients. */
-    void restart() {
+    @Override
+    public void restart() {
         time.kill();
         start();
-    }
-
-    Future<GatewayResult> submit(GatewayRequest submission) {
-        Promise<GatewayResult> result = Promise.promise();
-        Gateway current = gateway;
-        time.deliver(() -> current.submit(submission).onComplete(result));
-        return result.future();
-    }
-
-    Future<TransactionOutcome> submit(TransactionRequest transaction) {
-        Promise<TransactionOutcome> result = Promise.promise();
-        Gateway current = gateway;
-        time.deliver(() -> TransactionDriver.run(current, transaction).onComplete(result));
-        return result.future();
     }
 
     void onMap(ClusterMap newest) {
@@ -85,11 +66,11 @@ final class SimGateway {
         time.deliver(() -> leaders.onHeartbeat(leads));
     }
 
-    Optional<ClusterMap> map() {
+    public Optional<ClusterMap> map() {
         return map;
     }
 
-    int knownLeader(int partition) {
+    public int knownLeader(int partition) {
         return leaders.leader(map.orElseThrow(), partition);
     }
 
@@ -98,20 +79,26 @@ final class SimGateway {
         return hub.orElseThrow();
     }
 
-    /** Use it only from tasks of {@link #time}. Each restart creates a new gateway. */
-    Gateway gateway() {
+    @Override
+    public ListingTransport listingTransport() {
+        return new SimListTransport(cluster, address, time);
+    }
+
+    @Override
+    public Gateway gateway() {
         return gateway;
     }
 
-    SimScheduler time() {
+    @Override
+    public SimScheduler time() {
         return time;
     }
 
-    int address() {
+    public int address() {
         return address;
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         return map.isPresent();
     }
 

@@ -43,7 +43,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Runs the real {@link LaneReplicas} on a simulated store, and recreates both when the connection is lost. */
-final class SimLane implements StallDetectingStorage.Listener {
+public final class SimLane implements StallDetectingStorage.Listener {
     private static final long STALL_LIMIT_MILLIS = 60;
     private static final long RECONNECT_MILLIS = 15;
 
@@ -212,7 +212,7 @@ final class SimLane implements StallDetectingStorage.Listener {
         return listing.mark(mark);
     }
 
-    Future<PullPage> handle(LinkRequest request) {
+    public Future<PullPage> handle(LinkRequest request) {
         return linkRequests.orElseThrow().handle(request);
     }
 

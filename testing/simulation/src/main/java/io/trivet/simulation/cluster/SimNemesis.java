@@ -1,25 +1,27 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.List;
 import java.util.Optional;
 
 /** Injects random faults until it is stopped, and then heals the cluster. */
-final class SimNemesis {
+public final class SimNemesis {
     private final SimCluster cluster;
     private final SeededRandom random;
     private final RunProfile.Kind kind;
     private Optional<SimWorker> absentWorker = Optional.empty();
     private boolean stopped;
 
-    SimNemesis(SimCluster cluster, SeededRandom random) {
+    public SimNemesis(SimCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
         this.kind = cluster.profile().kind();
     }
 
-    void start() {
+    public void start() {
         if (!cluster.profile().hasFaults()) {
             return;
         }
@@ -240,7 +242,7 @@ final class SimNemesis {
         return random.pick(cluster.workers());
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
         cluster.heal();
         cluster.workers().forEach(worker -> {

@@ -1,13 +1,15 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /** Loses, duplicates, delays and reorders messages. Each direction of a link can be cut separately. */
-final class SimNetwork {
+public final class SimNetwork {
     private static final int MAX_DELAY_MILLIS = 3_000;
     private static final int RELEASE_WINDOW_MILLIS = 600;
 
@@ -19,7 +21,7 @@ final class SimNetwork {
     private final int slowdown;
     private boolean healed;
 
-    SimNetwork(VirtualTime time, SeededRandom random, RunProfile.Network profile, int slowdown) {
+    public SimNetwork(VirtualTime time, SeededRandom random, RunProfile.Network profile, int slowdown) {
         this.slowdown = slowdown;
         this.time = time;
         this.random = random;
@@ -27,7 +29,7 @@ final class SimNetwork {
     }
 
     /** May deliver the message twice. */
-    void send(int from, int to, Runnable deliver) {
+    public void send(int from, int to, Runnable deliver) {
         sendAtMostOnce(from, to, deliver);
         if (!healed && random.chance(profile.duplication())) {
             transmit(from, to, deliver, delay() + random.below(200));
@@ -66,16 +68,16 @@ final class SimNetwork {
         return (healed ? 1L : slowdown) * (1 + random.below(profile.maxLatencyMillis()));
     }
 
-    void cut(int from, int to) {
+    public void cut(int from, int to) {
         cutLinks.add(link(from, to));
     }
 
-    void restoreLinks() {
+    public void restoreLinks() {
         cutLinks.clear();
     }
 
     /** Ends all network faults, and delivers the messages that were held back. */
-    void heal() {
+    public void heal() {
         healed = true;
         restoreLinks();
         heldUntilHealed.forEach(arrive -> time.schedule(random.below(RELEASE_WINDOW_MILLIS), arrive));

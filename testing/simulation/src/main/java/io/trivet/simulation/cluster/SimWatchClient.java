@@ -12,6 +12,7 @@ import io.trivet.core.watch.WatchCursor;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
+import io.trivet.simulation.workload.CheckingListener;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Models a worker's machine: a database that survives restarts, and the current process. */
-final class SimWorker {
+public final class SimWorker {
     private final SimCluster cluster;
     private final int number;
     private final UUID identity;
@@ -32,7 +33,7 @@ final class SimWorker {
         this.clock = new SimWallClock(
                 cluster.world().clockOffset() + cluster.random().below(20), 0);
         database.onCommit((write, result) -> {
-            cluster.trace().add(() -> this + " commits " + SimulationListener.describeCommit(write, result));
+            cluster.trace().add(() -> this + " commits " + CheckingListener.describeCommit(write, result));
             cluster.digest().addCommit(number, write, result);
             if (write.clearRows()) {
                 cluster.counters().wipes++;
@@ -123,11 +124,11 @@ final class SimWorker {
         return process.isPresent();
     }
 
-    boolean isRetired() {
+    public boolean isRetired() {
         return retired;
     }
 
-    Optional<SimWorkerProcess> process() {
+    public Optional<SimWorkerProcess> process() {
         return process;
     }
 

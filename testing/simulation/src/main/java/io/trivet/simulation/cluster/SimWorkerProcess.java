@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Models a worker process: its start, lineage check, lanes and heartbeats. */
-final class SimWorkerProcess {
+public final class SimWorkerProcess {
     private static final int HEARTBEAT_MILLIS = 200;
 
     private final SimCluster cluster;
@@ -196,7 +196,7 @@ final class SimWorkerProcess {
         }
     }
 
-    SimLane lane(int partition) {
+    public SimLane lane(int partition) {
         return lanes.get(EventBusAddresses.laneOf(partition, lanes.size()));
     }
 
@@ -208,7 +208,7 @@ final class SimWorkerProcess {
         return seenLineages;
     }
 
-    Optional<ClusterMap> map() {
+    public Optional<ClusterMap> map() {
         return map;
     }
 

@@ -1,14 +1,11 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.simulation.history.CheckerLimits;
-import io.trivet.simulation.history.HistoryViolation;
-import io.trivet.simulation.history.Linearizability;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Runs one seed: starts a cluster, injects faults under load, heals it and checks the result. */
 public final class Simulation {
@@ -46,34 +43,8 @@ public final class Simulation {
     }
 
     public static RunResult run(long seed, RunOptions options) {
-        if (options.sites()) {
-            return SiteSimulation.run(seed, options);
-        }
         Simulation simulation = new Simulation(seed, options);
-        if (options.digested()) {
-            simulation.cluster.digest().enable();
-        }
-        Optional<String> violation = runCatching(simulation::run);
-        simulation.cluster.counters().runs = 1;
-        simulation.cluster.counters().events = simulation.cluster.time().executed();
-        return new RunResult(
-                simulation.seed,
-                simulation.profile.kind().name(),
-                violation,
-                simulation.cluster.counters(),
-                simulation.cluster.trace().lines(),
-                simulation.cluster.digest().finish(violation.isPresent()));
-    }
-
-    /** Reports an exception as a violation, so that the trace is kept. */
-    static Optional<String> runCatching(Supplier<Optional<String>> run) {
-        try {
-            return run.get();
-        } catch (RuntimeException | Error e) {
-            StringWriter text = new StringWriter();
-            e.printStackTrace(new PrintWriter(text));
-            return Optional.of("exception: " + text);
-        }
+        return simulation.cluster.run(seed, simulation.profile.kind().name(), options, simulation::run);
     }
 
     private Optional<String> run() {
@@ -82,7 +53,8 @@ public final class Simulation {
         if (profile.kind() == RunProfile.Kind.CONTROLLER_FAULTS) {
             nemesis.start();
         }
-        runUntil(BOOTSTRAP_LIMIT_MILLIS, () -> cluster.gateways().stream().allMatch(SimGateway::isReady));
+        cluster.runUntil(
+                BOOTSTRAP_LIMIT_MILLIS, () -> cluster.gateways().stream().allMatch(SimGateway::isReady));
         if (profile.kind() != RunProfile.Kind.CONTROLLER_FAULTS) {
             nemesis.start();
         }
@@ -94,23 +66,13 @@ public final class Simulation {
         } while (cluster.areClientsDone()
                 && !upgrade.map(UpgradeWorkload::isDone).orElse(true));
         nemesis.stop();
-        runUntil(cluster.time().now() + SETTLE_MILLIS, () -> false);
+        cluster.runUntil(cluster.time().now() + SETTLE_MILLIS, () -> false);
         return checkResult();
     }
 
     private void runClients() {
-        int clients = profile.load().clients();
-        for (int i = 0; i < clients; i++) {
-            cluster.clientStarted();
-            int operations = profile.load().operations() / clients;
-            if (cluster.transactions().isPresent() && i % 2 == 0) {
-                // A transaction is as much work as several single operations.
-                new SimTransactionClient(cluster, random.fork(), operations / 2).start();
-            } else {
-                new SimClient(cluster, random.fork(), operations).start();
-            }
-        }
-        runUntil((long) profile.slowdown() * MAX_RUN_MILLIS, cluster::areClientsDone);
+        cluster.startClients(random);
+        cluster.runUntil((long) profile.slowdown() * MAX_RUN_MILLIS, cluster::areClientsDone);
     }
 
     private Optional<String> checkResult() {
@@ -118,27 +80,19 @@ public final class Simulation {
                 .violation()
                 .or(this::checkNoRequestFailed)
                 .or(this::checkIntentsEnd)
-                .or(this::checkKeysReadable)
+                .or(cluster::checkKeysReadable)
                 .or(this::checkWatchersConverge)
                 .or(this::checkBackupCompletes)
                 .or(this::checkReplicasConverge)
-                .or(this::checkLinearizability)
+                .or(this::checkIntentsEnd)
+                .or(cluster::checkHistory)
                 .or(this::checkWatchedKeysExpire);
-    }
-
-    private void runUntil(long limit, BooleanSupplier done) {
-        while (cluster.time().now() < limit
-                && cluster.invariants().violation().isEmpty()
-                && !done.getAsBoolean()
-                && cluster.time().step()) {
-            // Each step runs one event.
-        }
     }
 
     /** Without operations, nothing else would elect a leader for a partition that has lost its own (seed 104360). */
     private void runWithLeaders(long maxMillis, BooleanSupplier done) {
         ReplicaConvergence convergence = new ReplicaConvergence(cluster);
-        runUntil(cluster.time().now() + maxMillis, () -> {
+        cluster.runUntil(cluster.time().now() + maxMillis, () -> {
             convergence.electMissingLeaders();
             return done.getAsBoolean();
         });
@@ -164,16 +118,8 @@ public final class Simulation {
                         .map(intent -> "stuck: an intent remains after healing: " + intent));
     }
 
-    /** After healing, every key must be readable at every gateway. These reads become part of the history. */
-    private Optional<String> checkKeysReadable() {
-        FinalReads reads = new FinalReads(cluster);
-        reads.start();
-        runUntil(cluster.time().now() + 10_000, reads::areDone);
-        return cluster.invariants().violation().or(reads::violation);
-    }
-
     private Optional<String> checkWatchersConverge() {
-        watchWorkload.ifPresent(present -> runUntil(cluster.time().now() + 20_000, present::isDone));
+        watchWorkload.ifPresent(present -> cluster.runUntil(cluster.time().now() + 20_000, present::isDone));
         return cluster.invariants().violation().or(() -> watchWorkload.flatMap(WatchWorkload::difference));
     }
 
@@ -196,23 +142,13 @@ public final class Simulation {
         cluster.invariants().onChosenRow((key, row) -> Optional.empty());
         WatchedExpiryCheck check = new WatchedExpiryCheck(cluster, random.fork());
         check.start();
-        runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);
+        cluster.runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);
         return cluster.invariants().violation().or(check::violation);
     }
 
     private Optional<String> checkReplicasConverge() {
         ReplicaConvergence convergence = new ReplicaConvergence(cluster);
-        runUntil(cluster.time().now() + 10_000, convergence::poll);
+        cluster.runUntil(cluster.time().now() + 10_000, convergence::poll);
         return cluster.invariants().violation().or(convergence::difference);
-    }
-
-    private Optional<String> checkLinearizability() {
-        if (cluster.transactions().isPresent()) {
-            return checkIntentsEnd()
-                    .or(() ->
-                            cluster.transactions().get().check(cluster.history().calls()));
-        }
-        CheckerLimits limits = CheckerLimits.DEFAULT.withSkew(60).withUnit(TimeUnit.MICROSECONDS);
-        return Linearizability.check(cluster.history().calls(), limits).map(HistoryViolation::toString);
     }
 }

@@ -1,136 +1,37 @@
 package io.trivet.simulation.cluster;
 
-import io.trivet.core.consensus.protocol.ConsensusListener;
-import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
-import io.trivet.core.topology.PartitionConfig;
+import io.trivet.simulation.workload.CheckingListener;
 import java.util.Optional;
 
-/** Passes the consensus events of one node to the invariants, counters, trace and controllers. */
-class SimulationListener implements ConsensusListener {
+/** Also passes the consensus events of a modelled node to the controllers, and to the checks of linked sites. */
+class SimulationListener extends CheckingListener {
     private final SimCluster cluster;
     private final Object node;
 
     SimulationListener(SimCluster cluster, Object node) {
+        super(cluster, node);
         this.cluster = cluster;
         this.node = node;
     }
 
     @Override
-    public void onElected(int partition, Ballot ballot, PartitionConfig config) {
-        cluster.counters().elections++;
-        cluster.invariants().onElected(partition, ballot, config);
-        cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " with config " + config);
-    }
-
-    @Override
-    public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
-        cluster.counters().ballotRenewals++;
-        cluster.trace()
-                .add(() -> node + " renews its ballot for p" + partition + " " + from + " to " + to
-                        + (kept ? " and keeps its cache" : " and clears its cache"));
-    }
-
-    @Override
-    public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
-        cluster.trace().add(() -> node + " stops leading p" + partition + " " + ballot + ": " + reason);
-    }
-
-    @Override
-    public void onProposed(int partition, Bytes key, Row row, String reason) {
-        cluster.invariants().onRowSent(partition, key, row);
-        count(reason);
-        cluster.trace().add(() -> node + " sends p" + partition + "/" + name(key) + " " + row + " (" + reason + ")");
-    }
-
-    private void count(String reason) {
-        if (reason.equals("restamp")) {
-            cluster.counters().restamps++;
-        } else if (reason.endsWith("orphan")) {
-            cluster.counters().orphansOverwritten++;
-        }
-    }
-
-    @Override
-    public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
-        cluster.counters().chosen++;
-        cluster.trace().add(() -> node + " has chosen p" + partition + "/" + name(key) + " " + row);
-    }
-
-    @Override
     public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
-        cluster.invariants().onRowLearned(partition, ballot, key, row);
+        super.onLearned(partition, ballot, key, row);
         row.ifPresent(known -> cluster.world().site().ifPresent(site -> site.onKnown(key, known)));
-        cluster.trace()
-                .add(() -> node + " learns p" + partition + "/" + name(key) + " "
-                        + row.map(Row::toString).orElse("absent") + " under " + ballot);
-    }
-
-    @Override
-    public void onConflictingRows(int partition) {
-        cluster.invariants().report("invariant 1: " + node + " found two rows with one stamp in p" + partition);
-    }
-
-    /** Random runs damage no rows, so each report is a false alarm. */
-    @Override
-    public void onLeaderDamaged(int partition, Bytes key) {
-        cluster.invariants().report("invariant 12: " + node + " claims to have lost p" + partition + "/" + name(key));
-    }
-
-    @Override
-    public void onScrubDifference(int partition, Bytes key, int worker) {
-        cluster.invariants().report("invariant 12: " + node + " reports damage of p" + partition + "/" + name(key));
-    }
-
-    @Override
-    public void onInternalError(int partition, Throwable bug) {
-        cluster.invariants().report("internal error at " + node + " in p" + partition + ": " + bug);
-    }
-
-    @Override
-    public void onVerified(int partition, Ballot ballot) {
-        cluster.counters().verified++;
-        cluster.trace().add(() -> node + " has verified p" + partition + " " + ballot);
     }
 
     @Override
     public void onSynced(int partition, Ballot ballot) {
-        cluster.counters().synced++;
-        cluster.trace().add(() -> node + " has synced p" + partition + " " + ballot);
+        super.onSynced(partition, ballot);
         cluster.reportSynced(node, partition, ballot.epoch());
     }
 
     @Override
     public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
-        cluster.counters().purges++;
-        cluster.invariants().onPurge(partition, ballot, key, tombstone);
+        super.onPurge(partition, ballot, key, tombstone);
         cluster.world().site().ifPresent(site -> site.onPurge(key, tombstone));
-        cluster.trace().add(() -> node + " purges p" + partition + "/" + name(key) + " " + tombstone);
-    }
-
-    static String describeCommit(ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
-        StringBuilder text = new StringBuilder("p").append(write.partition());
-        write.acceptorState()
-                .ifPresent(state -> text.append(" promise ")
-                        .append(state.promised())
-                        .append(" config ")
-                        .append(state.config().map(String::valueOf).orElse("-")));
-        text.append(write.clearRows() ? " and clears" : "");
-        for (int i = 0; i < write.rows().size(); i++) {
-            text.append(" ")
-                    .append(name(write.rows().get(i).key()))
-                    .append(" ")
-                    .append(write.rows().get(i).row());
-            text.append(" ").append(result.rows().get(i));
-        }
-        write.removal().ifPresent(removal -> text.append(" without ").append(name(removal.key())));
-        return text.toString();
-    }
-
-    private static String name(Bytes key) {
-        return key.equals(PurgeWatermark.KEY) ? "watermark" : key.toString();
     }
 }

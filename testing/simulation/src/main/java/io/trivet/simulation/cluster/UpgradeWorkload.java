@@ -1,6 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.upgrade.Release;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -94,7 +95,7 @@ final class UpgradeWorkload {
         await(
                 () -> {
                     tryToFinalize();
-                    return cluster.invariants().isUpgradeFinalized();
+                    return cluster.invariants().hasClusterVersion(NEXT.highest());
                 },
                 this::rollBackTooLate,
                 cluster.time().now() + MAX_FINALIZE_MILLIS);
@@ -102,7 +103,7 @@ final class UpgradeWorkload {
 
     /** A worker that has only just learned the new version must already shut out the previous release. */
     private void rollBackTooLate() {
-        if (cluster.invariants().isUpgradeFinalized()) {
+        if (cluster.invariants().hasClusterVersion(NEXT.highest())) {
             cluster.counters().upgrades++;
         }
         install(random.pick(cluster.workers()), PREVIOUS);

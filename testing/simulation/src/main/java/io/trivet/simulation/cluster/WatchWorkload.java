@@ -2,6 +2,7 @@ package io.trivet.simulation.cluster;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.watch.WatchFeed;
+import io.trivet.simulation.run.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
+import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;

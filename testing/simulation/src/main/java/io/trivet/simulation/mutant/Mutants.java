@@ -49,6 +49,11 @@ public final class Mutants {
         return UpgradeMutants.ALL;
     }
 
+    /** Returns the mutants that only runs with real nodes can catch. */
+    public static List<Mutant> nodes() {
+        return NodeMutants.ALL;
+    }
+
     public static Mutant named(String name) {
         return all().filter(mutant -> mutant.name().equals(name))
                 .findAny()
@@ -56,7 +61,7 @@ public final class Mutants {
     }
 
     static Stream<Mutant> all() {
-        return Stream.of(protocol(), watch(), backup(), transactions(), sites(), upgrades())
+        return Stream.of(protocol(), watch(), backup(), transactions(), sites(), upgrades(), nodes())
                 .flatMap(List::stream);
     }
 }

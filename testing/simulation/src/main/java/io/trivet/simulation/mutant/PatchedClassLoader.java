@@ -1,8 +1,8 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.simulation.cluster.RunCounters;
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.RunResult;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

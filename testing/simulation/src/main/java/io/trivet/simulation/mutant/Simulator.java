@@ -1,9 +1,11 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.simulation.cluster.RunOptions;
-import io.trivet.simulation.cluster.RunResult;
 import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.node.NodeSimulation;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.scenario.Scenario;
+import io.trivet.simulation.site.SiteSimulation;
 import java.util.Optional;
 
 /** Runs seeds and scenarios. Callers reach the patched classes of a mutant through this interface. */
@@ -17,7 +19,10 @@ public interface Simulator {
     final class Direct implements Simulator {
         @Override
         public RunResult run(long seed, RunOptions options) {
-            return Simulation.run(seed, options);
+            if (options.nodes()) {
+                return NodeSimulation.run(seed, options);
+            }
+            return options.sites() ? SiteSimulation.run(seed, options) : Simulation.run(seed, options);
         }
 
         @Override

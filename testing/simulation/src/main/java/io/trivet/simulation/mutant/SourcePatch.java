@@ -24,8 +24,8 @@ public final class SourcePatch {
     private static final Pattern TOKEN =
             Pattern.compile("(//.*|/\\*(?s:.*?)\\*/)|\"(?:\\\\.|[^\"\\\\])*+\"|'\\\\?.'|\\w+|\\S");
 
-    private static final List<String> SOURCE_FOLDERS =
-            List.of("common", "worker-verticle", "local-cluster/launcher/src", "testing/simulation");
+    private static final List<String> SOURCE_FOLDERS = List.of(
+            "common", "worker-verticle", "controller-verticle", "local-cluster/launcher/src", "testing/simulation");
 
     private record Edit(String className, String target, String replacement) {
         String applyTo(String source) {

@@ -16,7 +16,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.VirtualTime;
-import io.trivet.simulation.cluster.Invariants;
+import io.trivet.simulation.workload.Invariants;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

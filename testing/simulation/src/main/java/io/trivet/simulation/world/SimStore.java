@@ -19,7 +19,7 @@ import java.util.function.Function;
  * Models one lane's fenced connections to a {@link SimDatabase}. As in production, commits are pipelined on one
  * connection, and queries and confirmations use others. The first failure makes the store unusable.
  */
-public final class SimStore implements ReplicaStorage {
+public class SimStore implements ReplicaStorage {
     private final SimStoreOptions options;
     private final SimScheduler time;
     private final SimFence fence;

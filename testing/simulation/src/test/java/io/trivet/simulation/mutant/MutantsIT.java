@@ -3,7 +3,7 @@ package io.trivet.simulation.mutant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.RunOptions;
+import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.scenario.Scenario;
 import java.util.Optional;
 import java.util.stream.LongStream;

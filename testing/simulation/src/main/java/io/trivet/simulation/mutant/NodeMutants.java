@@ -1,0 +1,29 @@
+package io.trivet.simulation.mutant;
+
+import static io.trivet.simulation.mutant.SourcePatch.in;
+
+import java.util.List;
+
+/** Bugs in the decisions of the worker and the controller. */
+final class NodeMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a worker skips the lineage check",
+                    in("LineageCollector")
+                            .replace("ask(); return result.future();", "return Future.succeededFuture();")),
+            Mutant.of(
+                    "nobody elects a leader for an idle partition",
+                    in("LeaderlessPartitions").remove("due.add(partition);")),
+            Mutant.of(
+                    "a controller stops maintaining the map after a failed change",
+                    in("ClusterMapManager")
+                            .replace(".onComplete(done -> changing = false)", ".onSuccess(done -> changing = false)")),
+            Mutant.of(
+                    "a map voter enters an epoch before it has the map",
+                    in("MapVoterClient").replace("node.heartbeat().mapVersion() >= requiredMapVersion", "true")),
+            Mutant.of(
+                    "a leader reports a sync at its election",
+                    in("LaneEvents").insertBefore("if (led.add(partition) &&", "onSynced(partition, ballot);")));
+
+    private NodeMutants() {}
+}

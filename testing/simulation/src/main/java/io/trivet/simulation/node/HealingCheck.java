@@ -1,0 +1,71 @@
+package io.trivet.simulation.node;
+
+import io.trivet.core.data.Row;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.membership.NodeList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Finds what a cluster of real nodes has not healed yet. It only looks, and never helps. */
+record HealingCheck(NodeCluster cluster) {
+    Optional<String> problem() {
+        Optional<ClusterMap> map = cluster.invariants().newestMap();
+        return map.isEmpty() ? Optional.of("the cluster has no map") : problemWith(map.get());
+    }
+
+    private Optional<String> problemWith(ClusterMap map) {
+        for (SimNode node : cluster.nodes()) {
+            if (!node.process().isReady()
+                    || node.process().node().membership().maps().version() < map.version()) {
+                return Optional.of(node + " is not ready, or lacks the newest map");
+            }
+            NodeList known = node.process().node().membership().nodeList();
+            if (!cluster.workers().stream()
+                    .allMatch(worker -> worker.number()
+                            .filter(number -> known.canLead(number) && !known.isSlow(number))
+                            .isPresent())) {
+                return Optional.of(node + " misses a healthy worker");
+            }
+        }
+        if (cluster.nodes().stream()
+                        .filter(node -> node.process().leadsTheMap())
+                        .count()
+                != 1) {
+            return Optional.of("no single controller leads");
+        }
+        return IntStream.range(ClusterMap.MAP_PARTITION, map.partitions().size())
+                .mapToObj(partition -> problemWith(map, partition).map(problem -> "p" + partition + " " + problem))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .or(() -> cluster.invariants().anyIntent().map(intent -> "an intent remains: " + intent));
+    }
+
+    private Optional<String> problemWith(ClusterMap map, int partition) {
+        PartitionConfig config = map.config(partition);
+        Map<Boolean, List<List<Row.Entry>>> rowsByVote = cluster.workers().stream()
+                .collect(Collectors.partitioningBy(
+                        worker -> config.isReplica(worker.number().orElseThrow()),
+                        Collectors.mapping(
+                                worker -> worker.database().orElseThrow().rows().entries(partition),
+                                Collectors.toList())));
+        if (config.isJoint() || rowsByVote.get(true).size() < map.replicationFactor()) {
+            return Optional.of("is moving or under-replicated");
+        }
+        if (partition == ClusterMap.MAP_PARTITION) {
+            return Optional.empty();
+        }
+        OptionalInt preferred = OptionalInt.of(map.assignment(partition).preferredLeader());
+        if (!cluster.nodes().get(0).process().node().view().leader(partition).equals(preferred)) {
+            return Optional.of("is not led by its preferred leader");
+        }
+        boolean converged = Set.copyOf(rowsByVote.get(true)).size() == 1
+                && rowsByVote.get(false).stream().allMatch(List::isEmpty);
+        return converged ? Optional.empty() : Optional.of("has replicas that differ: " + rowsByVote);
+    }
+}

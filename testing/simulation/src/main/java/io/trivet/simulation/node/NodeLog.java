@@ -1,0 +1,47 @@
+package io.trivet.simulation.node;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.workload.TestedCluster;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/** Puts the log of the nodes into the trace of the run on the current thread. A logged error is a violation. */
+final class NodeLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
+    private static final ThreadLocal<TestedCluster> RUNNING = new ThreadLocal<>();
+
+    static {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.trivet");
+        // The rate limit follows the real clock.
+        logger.getLoggerContext().resetTurboFilterList();
+        logger.setAdditive(false);
+        logger.setLevel(Level.INFO);
+        NodeLog appender = new NodeLog();
+        appender.start();
+        logger.addAppender(appender);
+    }
+
+    static RunResult during(TestedCluster cluster, Supplier<RunResult> run) {
+        RUNNING.set(cluster);
+        try {
+            return run.get();
+        } finally {
+            RUNNING.remove();
+        }
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        Optional.ofNullable(RUNNING.get()).ifPresent(cluster -> {
+            cluster.trace().add(event::toString);
+            if (event.getLevel() == Level.ERROR) {
+                cluster.invariants().report(event + " " + ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            }
+        });
+    }
+}

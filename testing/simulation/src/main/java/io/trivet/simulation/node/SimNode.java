@@ -1,0 +1,148 @@
+package io.trivet.simulation.node;
+
+import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.settings.Configuration;
+import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.workload.CheckingListener;
+import io.trivet.simulation.workload.ClientGateway;
+import io.trivet.simulation.world.SimDatabase;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The machine of one node: its settings, its current process, and its database if it is a worker. */
+final class SimNode implements ClientGateway {
+    private static final int RESTART_MILLIS = 2_000;
+
+    private final NodeCluster cluster;
+    private final SeededRandom random;
+    private final int index;
+    private final String name;
+    private final Configuration configuration;
+    private Optional<SimDatabase> database = Optional.empty();
+    private SimNodeProcess process;
+    private boolean restored;
+
+    SimNode(NodeCluster cluster, SeededRandom random, int index, boolean isWorker) {
+        this.cluster = cluster;
+        this.random = random;
+        this.index = index;
+        this.name = (isWorker ? "w" : "c") + index;
+        this.configuration = cluster.configure(name, index);
+        if (isWorker) {
+            replaceDisk();
+        }
+        start();
+    }
+
+    private void start() {
+        cluster.trace().add(() -> name + " starts");
+        process = new SimNodeProcess(cluster, this, random.fork());
+    }
+
+    /** A supervisor starts the node again after this time. */
+    void kill(int millis) {
+        if (time().isAlive()) {
+            process.kill();
+            cluster.time().schedule(millis, this::start);
+        }
+    }
+
+    @Override
+    public void restart() {
+        kill(RESTART_MILLIS);
+    }
+
+    /** Only a restored database is a reason to exit. The operator then refills the worker, as the message says. */
+    void onExit(int code, String reason) {
+        cluster.trace().add(() -> name + " exits: " + reason);
+        restart();
+        if (restored) {
+            replaceDisk();
+        } else {
+            cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
+        }
+    }
+
+    void replaceDisk() {
+        SimDatabase empty = new SimDatabase(cluster.time(), new UUID(random.nextLong(), random.nextLong()));
+        empty.onCommit((write, result) -> onCommit(empty, write, result));
+        empty.onSettle(partition -> cluster.invariants().onSettled(numberOf(empty), partition, empty.rows()));
+        database = Optional.of(empty);
+        restored = false;
+    }
+
+    void restore(SimDatabase.Snapshot backup) {
+        cluster.counters().restored++;
+        database.orElseThrow().restore(backup);
+        restored = true;
+    }
+
+    /**
+     * Invariant 14: a restored database stores nothing more.
+     *
+     * <p>Invariant 15: a map voter enters an epoch only after it has saved a map that names the epoch.
+     */
+    private void onCommit(SimDatabase target, ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
+        cluster.trace().add(() -> name + " commits " + CheckingListener.describeCommit(write, result));
+        int savedEpoch = target.node().map.map(map -> map.mapVoters().epoch()).orElse(0);
+        if (restored) {
+            cluster.invariants().report("invariant 14: " + name + " serves from a restored database");
+        } else if (write.partition() != ClusterMap.MAP_PARTITION) {
+            cluster.invariants().onCommit(numberOf(target), write, result);
+        } else if (cluster.hasMapQuorum()
+                && write.acceptorState()
+                        .filter(state -> state.promised().epoch() > savedEpoch)
+                        .isPresent()) {
+            cluster.invariants().report("invariant 15: " + name + " has entered an epoch of p-1 without its map");
+        }
+    }
+
+    private int numberOf(SimDatabase own) {
+        return cluster.numberOf(own).orElseThrow();
+    }
+
+    /** Returns the worker's number in the newest map. */
+    Optional<Integer> number() {
+        return database.flatMap(cluster::numberOf);
+    }
+
+    int index() {
+        return index;
+    }
+
+    Configuration configuration() {
+        return configuration;
+    }
+
+    Optional<SimDatabase> database() {
+        return database;
+    }
+
+    SimNodeProcess process() {
+        return process;
+    }
+
+    @Override
+    public SimScheduler time() {
+        return process.time();
+    }
+
+    @Override
+    public Gateway gateway() {
+        return process.gateway();
+    }
+
+    @Override
+    public ListingTransport listingTransport() {
+        return process.listingTransport();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,117 @@
+package io.trivet.simulation.node;
+
+import io.trivet.controller.ControllerSettings;
+import io.trivet.controller.role.Controller;
+import io.trivet.controller.role.SeparateController;
+import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.LeaderSearch;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
+import io.trivet.http.backend.AdminClient;
+import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.VirtualLoop;
+import io.trivet.node.ClusterNode;
+import io.trivet.node.RpcAdminClient;
+import io.trivet.node.RpcLeaderClient;
+import io.trivet.scheduler.NodeLoop;
+import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.workload.CheckingListener;
+import io.trivet.worker.WorkerSettings;
+import io.trivet.worker.role.Worker;
+import io.trivet.worker.role.WorkerExit;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** One run of a real node. It has all parts of production, except for HTTP, Hazelcast and SQL. */
+final class SimNodeProcess {
+    private static final long COMMAND_TIMEOUT_MILLIS = 5_000;
+
+    private final SimScheduler time;
+    private final SimBus.Port port;
+    private final ClusterNode node;
+    private final Supplier<Future<Void>> leave;
+    private final Gateway gateway;
+    private final Optional<SimWorkerMachine> storage;
+    private final Optional<Controller> controller;
+
+    SimNodeProcess(NodeCluster cluster, SimNode machine, SeededRandom random) {
+        this.time = new SimScheduler(cluster.time(), random.below(1_000_000), new SimWallClock(random.below(20), 0));
+        this.port = cluster.bus().new Port(machine.index(), machine.toString(), time);
+        NodeLoop main = new VirtualLoop(time, random.generator());
+        ClusterMembership membership = new ClusterMembership(machine.toString(), main, port, machine::onExit);
+        ControllerSettings settings = ControllerSettings.read(machine.configuration());
+        int lanes = cluster.profile().shape().lanes();
+        this.storage = machine.database()
+                .map(database ->
+                        new SimWorkerMachine(database, time, main, lanes, new CheckingListener(cluster, machine)));
+        if (storage.isPresent()) {
+            Worker.Settings role = WorkerSettings.read(machine.configuration()).role();
+            Worker worker = new Worker(role, membership, storage.get(), new WorkerExit(machine::onExit));
+            this.node = worker.node();
+            this.leave = worker::leave;
+            main.execute(() -> storage.get().start(worker));
+        } else {
+            SeparateController role =
+                    new SeparateController(settings.server().ofNode(ClusterNode.NO_LANES), membership);
+            this.node = role.node();
+            this.leave = role::leave;
+            main.execute(role::start);
+        }
+        boolean controls = storage.isEmpty() || cluster.profile().shape().controllers() == 0;
+        this.controller =
+                controls ? Optional.of(new Controller(settings.bootstrap(), settings.plan(), node)) : Optional.empty();
+        controller.ifPresent(node::host);
+        this.gateway = node.openGateway(main, node.endpoint());
+        membership.maps().onNewer(map -> cluster.onMap(machine, map));
+    }
+
+    void kill() {
+        time.kill();
+        port.close();
+        breakConnections();
+    }
+
+    void breakConnections() {
+        storage.ifPresent(SimWorkerMachine::breakConnections);
+    }
+
+    /** Runs the task unless the node refuses to leave. */
+    void leave(Runnable then) {
+        time.deliver(() -> leave.get().onSuccess(left -> then.run()));
+    }
+
+    /** The command may fail or be refused, as an operator's command may. */
+    void send(AdminCommand command) {
+        AdminClient admin =
+                new RpcAdminClient(node.endpoint(), node.membership().nodeList(), time, leave, () -> false);
+        time.deliver(() -> admin.execute(command, COMMAND_TIMEOUT_MILLIS));
+    }
+
+    ListingTransport listingTransport() {
+        return new RpcLeaderClient(
+                node.endpoint(), node.view(), node.membership().directory(), new LeaderSearch(gateway));
+    }
+
+    boolean isReady() {
+        return time.isAlive() && node.membership().notReadyReason().isEmpty();
+    }
+
+    boolean leadsTheMap() {
+        return controller.filter(Controller::isLeading).isPresent();
+    }
+
+    SimScheduler time() {
+        return time;
+    }
+
+    ClusterNode node() {
+        return node;
+    }
+
+    Gateway gateway() {
+        return gateway;
+    }
+}

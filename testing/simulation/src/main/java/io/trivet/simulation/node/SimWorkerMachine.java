@@ -1,0 +1,110 @@
+package io.trivet.simulation.node;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.membership.VirtualLoop;
+import io.trivet.scheduler.NodeLoop;
+import io.trivet.simulation.world.SimDatabase;
+import io.trivet.simulation.world.SimLatency;
+import io.trivet.simulation.world.SimNodeRow;
+import io.trivet.simulation.world.SimStore;
+import io.trivet.worker.role.LaneLoop;
+import io.trivet.worker.role.Worker;
+import io.trivet.worker.role.WorkerMachine;
+import io.trivet.worker.role.WorkerState;
+import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.WorkerDatabase;
+import io.vertx.core.Future;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Gives one run of the real {@link Worker} its database and its lanes, as {@code WorkerServer} does in production. */
+final class SimWorkerMachine implements WorkerMachine {
+    private static final long OPEN_RETRY_MILLIS = 1_000;
+
+    private final SimDatabase database;
+    private final SimScheduler time;
+    private final NodeLoop main;
+    private final ConsensusListener checks;
+    private final List<AtomicLong> laneCommits;
+    private final List<SimStore> stores = new ArrayList<>();
+
+    SimWorkerMachine(SimDatabase database, SimScheduler time, NodeLoop main, int lanes, ConsensusListener checks) {
+        this.database = database;
+        this.time = time;
+        this.main = main;
+        this.checks = checks;
+        this.laneCommits = Stream.generate(AtomicLong::new).limit(lanes).toList();
+    }
+
+    void start(Worker worker) {
+        SimStore store = newStore(0);
+        store.connect()
+                .compose(connected -> store.transaction(any -> recordStart()))
+                .onSuccess(found -> worker.start(new WorkerState(found, Optional::empty)))
+                .onFailure(cause -> time.schedule(OPEN_RETRY_MILLIS, () -> start(worker)));
+    }
+
+    private WorkerDatabase.StartState recordStart() {
+        SimNodeRow row = database.node();
+        IntStream.range(0, laneCommits.size()).forEach(database::raiseFence);
+        row.incarnation++;
+        row.nonce = main.random().nextLong() | 1;
+        List<Long> commits = Collections.nCopies(laneCommits.size(), 0L);
+        return new WorkerDatabase.StartState(database.lineage(row.nonce), commits, row.map, row.seenLineages);
+    }
+
+    private SimLaneStore newStore(int lane) {
+        SimLatency latency = new SimLatency(main.random(), 0);
+        SimLaneStore store = new SimLaneStore(database, lane, time, latency, laneCommits.size(), laneCommits.get(lane));
+        stores.removeIf(SimStore::isDead);
+        stores.add(store);
+        return store;
+    }
+
+    /** All loops of a process share one thread, as they do on two cores. */
+    @Override
+    public Future<?> deploy(LaneLoop lane) {
+        return Future.succeededFuture(lane.start(new VirtualLoop(time, main.clock(), main.random())));
+    }
+
+    @Override
+    public Future<SimLaneStore> connect(Scheduler loop, int lane, DatabaseLineage known) {
+        SimLaneStore store = newStore(lane);
+        return store.connect()
+                .compose(connected -> store.transaction(any -> database.lineage(database.node().nonce)))
+                .map(found -> RestoredDatabaseCheck.checkOnReconnect(known, found))
+                .compose(mismatch -> mismatch.isEmpty()
+                        ? Future.succeededFuture(store)
+                        : Future.failedFuture(new StoreException(StoreException.Kind.OUTDATED, mismatch.get())));
+    }
+
+    @Override
+    public void rememberCluster(UUID id) {}
+
+    /** A proxy also passes on each event that is added to the interface later. */
+    @Override
+    public ConsensusListener observe(ConsensusListener events) {
+        InvocationHandler both = (proxy, method, arguments) -> {
+            method.invoke(checks, arguments);
+            return method.invoke(events, arguments);
+        };
+        return (ConsensusListener)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ConsensusListener.class}, both);
+    }
+
+    void breakConnections() {
+        stores.forEach(SimStore::breakConnection);
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the real workers and controllers, with the real time limits. */
+package io.trivet.simulation.node;

@@ -1,0 +1,2 @@
+/** The options, the random numbers and the results of one run. */
+package io.trivet.simulation.run;

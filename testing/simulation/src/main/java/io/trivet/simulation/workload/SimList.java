@@ -1,0 +1,143 @@
+package io.trivet.simulation.workload;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.listing.ClusterKeyListing;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.ListingTransport;
+import io.trivet.core.listing.SnapshotMark;
+import io.trivet.core.routing.LeaderSearch;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.simulation.history.CallResult;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.SeededRandom;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Lists one page through a gateway. The history gets a read for each key that the page shows or leaves out. In a run
+ * with transactions, a snapshot also counts as one transaction with all these reads.
+ */
+final class SimList implements ListingTransport {
+    private static final int TIMEOUT_MILLIS = 700;
+
+    /** The real default, for runs in which no list may fail. A list repeats a lost request only after 1.5 seconds. */
+    private static final int REAL_TIMEOUT_MILLIS = 5_000;
+
+    private final TestedCluster cluster;
+    private final ClientGateway gateway;
+    private final SimScheduler time;
+    private final ListingTransport transport;
+    private final Map<Bytes, Integer> reads = new TreeMap<>();
+    private final Map<Bytes, CallResult> results = new TreeMap<>();
+
+    /** Ends a lane's pages early, as large values would. So a snapshot needs several pages. */
+    private int maxLaneKeys;
+
+    SimList(TestedCluster cluster, ClientGateway gateway) {
+        this.cluster = cluster;
+        this.gateway = gateway;
+        this.time = gateway.time();
+        this.transport = gateway.listingTransport();
+    }
+
+    /** Always succeeds, also if the list fails or its gateway restarts. */
+    Future<Void> run(SeededRandom random) {
+        int keys = cluster.profile().shape().keys();
+        Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
+        KeySpan span = new KeySpan(Bytes.EMPTY, bound.get(), bound.get(), random.oneIn(3), Bytes.EMPTY, bound.get());
+        boolean snapshot = random.oneIn(2);
+        maxLaneKeys = snapshot && random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;
+        long invoked = cluster.nowMicros();
+        for (Bytes key : IntStream.range(0, keys)
+                .mapToObj(cluster::key)
+                .filter(span::contains)
+                .toList()) {
+            Operation.Action read = new Operation.Action.Get();
+            reads.put(
+                    key, cluster.history().begin(key, OperationId.NONE, read, Precondition.NONE, cluster.nowMicros()));
+        }
+        RunProfile profile = cluster.profile();
+        int timeoutMillis = profile.timeoutMillis(profile.hasFaults() ? TIMEOUT_MILLIS : REAL_TIMEOUT_MILLIS);
+        Query query = new Query(span, random.between(1, 2 * keys), true, 1 << 20, snapshot, timeoutMillis);
+        cluster.trace().add(() -> "list at " + gateway + ": " + query);
+
+        Promise<Page> page = Promise.promise();
+        time.deliver(() -> new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()), random::nextLong)
+                .page(query)
+                .onSuccess(page::tryComplete)
+                .onFailure(page::tryFail));
+        cluster.time().schedule(timeoutMillis + 1, () -> page.tryFail("the gateway does not answer"));
+        return page.future().transform(result -> {
+            cluster.trace().add(() -> "list at " + gateway + " ends: " + result);
+            if (result.failed()) {
+                cluster.counters().failed++;
+            } else if (!snapshot || !result.result().equals(Page.TOO_LARGE)) {
+                record(result.result(), span.order());
+                if (snapshot && !results.isEmpty()) {
+                    cluster.counters().snapshots++;
+                    cluster.transactions().ifPresent(all -> all.addSnapshot(invoked, cluster.nowMicros(), results));
+                }
+            }
+            reads.values().forEach(number -> cluster.history().finish(number, CallResult.FAILED, cluster.nowMicros()));
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Leaves only the keys beyond an incomplete page in {@link #reads}. */
+    private void record(Page page, Comparator<Bytes> order) {
+        cluster.counters().lists++;
+        Bytes last = Bytes.EMPTY;
+        for (ListedKey item : page.items()) {
+            if (!last.isEmpty() && order.compare(item.key(), last) <= 0 || !reads.containsKey(item.key())) {
+                cluster.invariants().report("a page has a key twice, out of order, or outside its range: " + page);
+                return;
+            }
+            last = item.key();
+            finish(last, CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()));
+        }
+        if (page.more() && page.items().isEmpty()) {
+            cluster.invariants().report("an empty page has a next page");
+        }
+        for (Bytes key : reads.keySet().toArray(Bytes[]::new)) {
+            if (!page.more() || order.compare(key, last) < 0) {
+                finish(key, CallResult.ABSENT);
+            }
+        }
+    }
+
+    private void finish(Bytes key, CallResult result) {
+        results.put(key, result);
+        cluster.history().finish(reads.remove(key), result, cluster.nowMicros());
+    }
+
+    @Override
+    public String laneOf(int worker, int partition) {
+        return transport.laneOf(worker, partition);
+    }
+
+    @Override
+    public Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis) {
+        return transport.mark(worker, mark, timeoutMillis);
+    }
+
+    @Override
+    public Future<LanePage> list(int worker, LaneQuery asked, long timeoutMillis) {
+        int limit = Math.min(asked.limit(), maxLaneKeys);
+        LaneQuery query =
+                new LaneQuery(asked.partitions(), asked.span(), limit, asked.includeValues(), asked.snapshotId());
+        return transport.list(worker, query, timeoutMillis);
+    }
+}

@@ -1,0 +1,195 @@
+package io.trivet.simulation.workload;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
+import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.history.CallHistory;
+import io.trivet.simulation.history.CallResult;
+import io.trivet.simulation.history.CheckerLimits;
+import io.trivet.simulation.history.HistoryViolation;
+import io.trivet.simulation.history.Linearizability;
+import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunDigest;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.run.RunTrace;
+import io.trivet.simulation.run.SeededRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** A simulated cluster as its clients see it, with the clock and the checkers of the run. */
+public abstract class TestedCluster {
+    private final VirtualTime time;
+    private final RunProfile profile;
+    private final RunTrace trace;
+    private final RunCounters counters;
+    private final RunDigest digest;
+    private final Optional<TransactionHistory> transactions;
+    private final FencingCheck fencing = new FencingCheck();
+    private final Invariants invariants = new Invariants();
+    private final CallHistory history = new CallHistory();
+    private long lastValue;
+    private int runningClients;
+    private boolean healed;
+
+    protected TestedCluster(
+            VirtualTime time, RunProfile profile, RunTrace trace, RunCounters counters, boolean withTransactions) {
+        this.time = time;
+        this.profile = profile;
+        this.trace = trace;
+        this.counters = counters;
+        this.digest = new RunDigest(time);
+        this.transactions = withTransactions ? Optional.of(new TransactionHistory()) : Optional.empty();
+        transactions.ifPresent(
+                all -> invariants.onChosenRow((key, row) -> all.applied().onChosen(key, row)));
+    }
+
+    /** Returns the gateways that clients may use now. */
+    public abstract List<? extends ClientGateway> gateways();
+
+    /** Describes the nodes for the report of a stuck run. */
+    public abstract String describe();
+
+    public ClientGateway pickGateway(SeededRandom random) {
+        return random.pick(gateways());
+    }
+
+    public void startClients(SeededRandom random) {
+        int clients = profile.load().clients();
+        for (int i = 0; i < clients; i++) {
+            clientStarted();
+            int operations = profile.load().operations() / clients;
+            if (transactions.isPresent() && i % 2 == 0) {
+                // A transaction is as much work as several single operations.
+                new SimTransactionClient(this, random.fork(), operations / 2).start();
+            } else {
+                new SimClient(this, random.fork(), operations).start();
+            }
+        }
+    }
+
+    /** After healing, every key must be readable at every gateway. These reads become part of the history. */
+    public Optional<String> checkKeysReadable() {
+        FinalReads reads = new FinalReads(this);
+        reads.start();
+        runUntil(time.now() + 10_000, reads::areDone);
+        return invariants.violation().or(reads::violation);
+    }
+
+    public Optional<String> checkHistory() {
+        if (transactions.isPresent()) {
+            return transactions.get().check(history.calls());
+        }
+        CheckerLimits limits = CheckerLimits.DEFAULT.withSkew(60).withUnit(TimeUnit.MICROSECONDS);
+        return Linearizability.check(history.calls(), limits).map(HistoryViolation::toString);
+    }
+
+    /** Also stops at the first violation. */
+    public void runUntil(long limit, BooleanSupplier done) {
+        while (time.now() < limit && invariants.violation().isEmpty() && !done.getAsBoolean() && time.step()) {
+            // Each step runs one event.
+        }
+    }
+
+    /** Runs the steps, which return a violation if they find one. */
+    public RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
+        if (options.digested()) {
+            digest.enable();
+        }
+        Optional<String> violation = RunResult.catching(steps);
+        counters.runs = 1;
+        counters.events = time.executed();
+        return new RunResult(seed, kind, violation, counters, trace.lines(), digest.finish(violation.isPresent()));
+    }
+
+    public void heal() {
+        healed = true;
+    }
+
+    public FencingCheck fencing() {
+        return fencing;
+    }
+
+    public int beginOperation(Bytes key, Operation.Action action, Precondition condition) {
+        counters.operations++;
+        return history.begin(key, OperationId.NONE, action, condition, nowMicros());
+    }
+
+    public void finishOperation(int number, CallResult result) {
+        if (result instanceof CallResult.Unknown) {
+            counters.unknown++;
+        } else if (result instanceof CallResult.Failed) {
+            counters.failed++;
+        } else if (result instanceof CallResult.Wrote wrote && wrote.reply().isDecline()) {
+            counters.declined++;
+        }
+        history.finish(number, result, nowMicros());
+    }
+
+    /** Each event counts as one microsecond, so the history keeps the order of events within a millisecond. */
+    public long nowMicros() {
+        return time.now() * 1_000 + Math.min(999, time.executedNow());
+    }
+
+    public Bytes key(int number) {
+        return Bytes.utf8("k" + number);
+    }
+
+    public long nextValue() {
+        return lastValue += 1_000;
+    }
+
+    void clientStarted() {
+        runningClients++;
+    }
+
+    void clientDone() {
+        runningClients--;
+    }
+
+    public boolean areClientsDone() {
+        return runningClients == 0;
+    }
+
+    public boolean isHealed() {
+        return healed;
+    }
+
+    public Optional<TransactionHistory> transactions() {
+        return transactions;
+    }
+
+    public VirtualTime time() {
+        return time;
+    }
+
+    public RunProfile profile() {
+        return profile;
+    }
+
+    public RunDigest digest() {
+        return digest;
+    }
+
+    public RunTrace trace() {
+        return trace;
+    }
+
+    public Invariants invariants() {
+        return invariants;
+    }
+
+    public RunCounters counters() {
+        return counters;
+    }
+
+    public CallHistory history() {
+        return history;
+    }
+}
