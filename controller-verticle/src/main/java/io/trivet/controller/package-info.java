@@ -1,5 +1,2 @@
-/**
- * The controller, which bootstraps the cluster and maintains the cluster map. Start with {@link
- * io.trivet.controller.ClusterMapManager}.
- */
+/** Runs a controller on Vert.x. Start with {@code ControllerServer}. The decisions are in {@code role}. */
 package io.trivet.controller;

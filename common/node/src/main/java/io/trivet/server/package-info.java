@@ -1,5 +1,2 @@
-/**
- * The server that workers and controllers have in common: a gateway, the HTTP API, and the RPC clients that connect
- * them to the cluster. Start with {@link io.trivet.server.GatewayServer}.
- */
+/** Starts a node, and connects it with the HTTP API. Start with {@code GatewayServer}. */
 package io.trivet.server;

@@ -1,5 +1,2 @@
-/**
- * Joins the Vert.x cluster, remembers the routes to other nodes, and protects the cluster ports. No other package
- * uses Hazelcast. Start with {@code ClusterConnection} and {@code ClusterBus}.
- */
+/** Joins the Vert.x cluster, and remembers the routes to other nodes. Start with {@code ClusterConnection}. */
 package io.trivet.transport.cluster;

@@ -74,7 +74,7 @@ final class ReplicaMutants {
             Mutant.of(
                     "F11: a lane confirms from the memory of an earlier connection",
                     Scenario.RECONNECTED_LANE,
-                    in("LaneReplicas").replace("if (closed)", "if (false)")),
+                    in("LaneReplicas").replace("request) { if (closed)", "request) { if (false)")),
             Mutant.of(
                     "F11: a process confirms from memory without a lock",
                     Scenario.REPLACED_PROCESS,

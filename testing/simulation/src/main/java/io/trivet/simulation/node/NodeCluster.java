@@ -36,7 +36,8 @@ final class NodeCluster extends TestedCluster {
     private final List<SimNode> nodes = new ArrayList<>();
     private Optional<SimNode> avoided = Optional.empty();
     private Consumer<SimNode> onNewMap = first -> {};
-    private boolean hasMapQuorum = true;
+    private int nextIndex;
+private boolean hasMapQuorum = true;
 
     NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, boolean traced) {
         super(time, profile, new RunTrace(time, traced), new RunCounters(), random.oneIn(2));
@@ -67,8 +68,10 @@ final class NodeCluster extends TestedCluster {
     }
 
     void addNode(boolean isWorker) {
-        nodes.add(new SimNode(this, random.fork(), nodes.size(), isWorker));
-    }
+        nodes.add(new SimNode(this, random.fork(), nextIndex++, isWorker));}
+
+/** The node never returns. */
+void destroy(SimNode node) {node.process().kill(); nodes.remove(node);}
 
     void onMap(SimNode at, ClusterMap map) {
         boolean isNew = map.version()
@@ -106,8 +109,7 @@ final class NodeCluster extends TestedCluster {
     }
 
     /** The survivors of a recovery enter an epoch that no chosen map names yet. */
-    void onMapQuorumLost() {
-        hasMapQuorum = false;
+    void setMapQuorum(boolean exists) {hasMapQuorum = exists;
     }
 
     boolean hasMapQuorum() {

@@ -17,8 +17,6 @@ final class NodeLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     static {
         Logger logger = (Logger) LoggerFactory.getLogger("io.trivet");
-        // The rate limit follows the real clock.
-        logger.getLoggerContext().resetTurboFilterList();
         logger.setAdditive(false);
         logger.setLevel(Level.INFO);
         NodeLog appender = new NodeLog();

@@ -17,7 +17,7 @@ final class NodeNemesis {
         PAUSE,
         STUTTER,
         KILL,
-        LEAVE,
+        LEAVE, STOP,
         STALL_DATABASE,
         RESTART_DATABASE,
         BREAK_CONNECTIONS,
@@ -91,7 +91,8 @@ final class NodeNemesis {
             case STUTTER -> stutter(node.time(), millis, random.between(150, 400));
             case KILL -> node.kill(millis);
             case LEAVE -> node.process().leave(() -> node.kill(millis));
-            case STALL_DATABASE -> node.database().ifPresent(database -> database.stall(millis));
+            case STOP -> node.process().stopLanes(() -> node.kill(millis));
+case STALL_DATABASE -> node.database().ifPresent(database -> database.stall(millis));
             case RESTART_DATABASE -> node.database().ifPresent(database -> database.restart(millis));
             case BREAK_CONNECTIONS -> node.process().breakConnections();
             case CUT -> cut(node, List.of(random.pick(cluster.nodes())), millis);
@@ -130,6 +131,7 @@ final class NodeNemesis {
     private void loseDisk(SimNode node, int millis) {
         Optional.ofNullable(backups.get(node)).ifPresent(backup -> {
             backups.clear();
+if (cluster.workers().size() > 3 && random.oneIn(3)) {cluster.destroy(node); return;}
             node.kill(millis);
             if (random.oneIn(2) && allRememberLaterCommits(node, backup.node())) {
                 node.restore(backup);

@@ -84,7 +84,7 @@ public final class NodeSimulation {
         cluster.avoid(victim);
         cluster.time().schedule(random.below(500), () -> nemesis.inject(fault, victim));
         runClients();
-        if (cluster.counters().failed + cluster.counters().unknown > 0) {
+        if (cluster.counters().failed + cluster.counters().unknown + cluster.counters().retried > 0) {
             cluster.invariants().report("a request has failed, although the only fault was " + fault + " at " + victim);
         }
         awaitHealing();
@@ -98,7 +98,7 @@ public final class NodeSimulation {
         WorkerSet numbers = WorkerSet.copyOf(
                 lost.stream().flatMap(node -> node.number().stream()).toList());
         cluster.invariants().onDeclaredLost(numbers);
-        cluster.onMapQuorumLost();
+        cluster.setMapQuorum(false);
         for (SimNode node : lost) {
             node.kill(random.below(20_000));
             node.replaceDisk();
@@ -111,6 +111,7 @@ public final class NodeSimulation {
                     .removedWorkers()
                     .containsAll(numbers);
         });
+cluster.setMapQuorum(true);
     }
 
     private void awaitHealing() {

@@ -38,7 +38,8 @@ final class SimWorkerMachine implements WorkerMachine {
     private final NodeLoop main;
     private final ConsensusListener checks;
     private final List<AtomicLong> laneCommits;
-    private final List<SimStore> stores = new ArrayList<>();
+    private final List<LaneLoop> lanes = new ArrayList<>();
+private final List<SimStore> stores = new ArrayList<>();
 
     SimWorkerMachine(SimDatabase database, SimScheduler time, NodeLoop main, int lanes, ConsensusListener checks) {
         this.database = database;
@@ -76,6 +77,7 @@ final class SimWorkerMachine implements WorkerMachine {
     /** All loops of a process share one thread, as they do on two cores. */
     @Override
     public Future<?> deploy(LaneLoop lane) {
+lanes.add(lane);
         return Future.succeededFuture(lane.start(new VirtualLoop(time, main.clock(), main.random())));
     }
 
@@ -104,7 +106,9 @@ final class SimWorkerMachine implements WorkerMachine {
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ConsensusListener.class}, both);
     }
 
-    void breakConnections() {
+    Future<?> stopLanes() {return Future.join(lanes.stream().map(LaneLoop::stop).toList());}
+
+void breakConnections() {
         stores.forEach(SimStore::breakConnection);
     }
 }

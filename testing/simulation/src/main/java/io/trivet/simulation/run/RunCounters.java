@@ -6,7 +6,8 @@ public final class RunCounters {
     public long operations;
     public long unknown;
     public long failed;
-    public long declined;
+    public long retried;
+public long declined;
     public long lists;
     public long snapshots;
     public long elections;
@@ -43,7 +44,8 @@ public final class RunCounters {
         operations += other.operations;
         unknown += other.unknown;
         failed += other.failed;
-        declined += other.declined;
+        retried += other.retried;
+declined += other.declined;
         lists += other.lists;
         snapshots += other.snapshots;
         elections += other.elections;

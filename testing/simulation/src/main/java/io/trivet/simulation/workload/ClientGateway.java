@@ -11,7 +11,7 @@ import io.trivet.fixture.SimScheduler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
-/** A gateway that the simulated clients call. A restart replaces its parts, which only tasks of {@link #time} may use. */
+/** A gateway that the simulated clients call. Only tasks of {@link #time} may use its parts. */
 public interface ClientGateway {
     SimScheduler time();
 
