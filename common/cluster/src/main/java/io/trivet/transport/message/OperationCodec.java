@@ -154,26 +154,20 @@ public final class OperationCodec {
         } else if (action instanceof Operation.Action.Merge merge) {
             out.writeByte(MERGE);
             out.writeBytes(merge.pulled());
-        } else {
-            writeLockAction(out, (OnLock) action);
-        }
-    }
-
-    private static void writeLockAction(ByteWriter out, OnLock action) {
-        if (action instanceof Operation.Action.Acquire acquire) {
+        } else if (action instanceof Operation.Action.Acquire acquire) {
             out.writeByte(ACQUIRE);
-            out.writeUuid(action.leaseId());
+            out.writeUuid(acquire.leaseId());
             out.writeString(acquire.owner());
             out.writeVarint(acquire.permits());
             out.writeVarint(acquire.leaseMillis());
             out.writeVarint(acquire.waitMillis());
         } else if (action instanceof Operation.Action.Abandon abandon) {
             out.writeByte(ABANDON);
-            out.writeUuid(action.leaseId());
+            out.writeUuid(abandon.leaseId());
             out.writeVarint(abandon.fencingNumber());
         } else {
             out.writeByte(action instanceof Operation.Action.Renew ? RENEW : RELEASE);
-            out.writeUuid(action.leaseId());
+            out.writeUuid(((OnLock) action).leaseId());
         }
     }
 

@@ -81,13 +81,7 @@ public final class ReplicaMessageCodec {
             out.writeBallot(prepare.ballot());
             out.writeFixed(prepare.session());
             ClusterMapCodec.writeConfig(out, prepare.config());
-        } else {
-            writeMaintenanceRequest(out, request);
-        }
-    }
-
-    private static void writeMaintenanceRequest(ByteWriter out, ReplicaRequest request) {
-        if (request instanceof ReplicaRequest.ListKeys list) {
+        } else if (request instanceof ReplicaRequest.ListKeys list) {
             out.writeByte(LIST_KEYS);
             out.writePartition(list.partition());
             out.writeBallot(list.ballot());
@@ -216,13 +210,7 @@ public final class ReplicaMessageCodec {
             out.writeBallot(leading.ballot());
         } else if (response instanceof ReplicaResponse.NotLeading) {
             out.writeByte(NOT_LEADING);
-        } else {
-            writeMaintenanceResponse(out, response);
-        }
-    }
-
-    private static void writeMaintenanceResponse(ByteWriter out, ReplicaResponse response) {
-        if (response instanceof ReplicaResponse.RangeDigest range) {
+        } else if (response instanceof ReplicaResponse.RangeDigest range) {
             out.writeByte(RANGE_DIGEST);
             out.writeFixed(range.digest());
             out.writeOptional(range.last(), ByteWriter::writeBytes);

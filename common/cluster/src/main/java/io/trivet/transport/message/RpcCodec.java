@@ -107,13 +107,7 @@ public final class RpcCodec {
         } else if (request instanceof RpcRequest.RunCommand run) {
             out.writeByte(RUN_COMMAND);
             writeCommand(out, run.command());
-        } else {
-            writeQuery(out, request);
-        }
-    }
-
-    private static void writeQuery(ByteWriter out, RpcRequest request) {
-        if (request instanceof RpcRequest.ListKeys keys) {
+        } else if (request instanceof RpcRequest.ListKeys keys) {
             out.writeByte(keys.query().isPlain() ? LIST_KEYS : LIST_SPAN);
             ListCodec.writeQuery(out, keys.query(), !keys.query().isPlain());
         } else if (request instanceof RpcRequest.Mark marking) {
@@ -194,13 +188,7 @@ public final class RpcCodec {
         } else if (response instanceof RpcResponse.Lineage lineage) {
             out.writeByte(LINEAGE);
             out.writeOptional(lineage.lineage(), HeartbeatCodec::writeLineage);
-        } else {
-            writeQueryResult(out, response);
-        }
-    }
-
-    private static void writeQueryResult(ByteWriter out, RpcResponse response) {
-        if (response instanceof RpcResponse.Facts facts) {
+        } else if (response instanceof RpcResponse.Facts facts) {
             out.writeByte(FACTS);
             NodeFactsCodec.write(out, facts.facts());
         } else if (response instanceof RpcResponse.Inventory inventory) {
