@@ -86,7 +86,7 @@ final class StatusWriter {
                 cluster.labels("worker").entrySet().stream()
                         .map(Object::toString)
                         .collect(Collectors.joining(",")),
-                seen.report().map(report -> report.releases().names()).orElse(previous.version()),
+                seen.report().map(ClusterReport::releases).orElse(previous.version()),
                 lastBackup.orElse(previous.lastBackup()),
                 problems.isEmpty() ? step.message() : problems.get(0),
                 conditions);

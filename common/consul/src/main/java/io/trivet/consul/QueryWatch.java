@@ -118,7 +118,7 @@ final class QueryWatch {
                         Math.min(LINGER_MILLIS, scheduler.nowMillis() - createdAt), () -> close(CLIENT_LEFT));
             }
         });
-        request.waiting().disconnected().orElseThrow().onSuccess(gone -> waiter.answer.tryFail(CLIENT_LEFT));
+        request.disconnected().orElseThrow().onSuccess(gone -> waiter.answer.tryFail(CLIENT_LEFT));
         waiter.check();
         readIfNeeded();
         return answer;

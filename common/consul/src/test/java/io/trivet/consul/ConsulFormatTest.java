@@ -11,6 +11,7 @@ import io.trivet.fixture.SampleFormat;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ConsulFormatTest {
@@ -43,7 +44,8 @@ final class ConsulFormatTest {
     }
 
     private static ConsulEntry entryWithType(String type) {
-        ListedKey.Payload payload = ListedKey.Payload.of(Bytes.EMPTY, KeyClock.of(FENCING_NUMBER), true);
-        return ConsulEntry.of(new ListedKey(KEY, RowStamp.NONE, 1, KeyState.NEVER, 0, type, 0, payload));
+        KeyClock clock = KeyClock.of(FENCING_NUMBER);
+        return ConsulEntry.of(
+                new ListedKey(KEY, RowStamp.NONE, 1, KeyState.NEVER, 0, type, 0, Optional.of(Bytes.EMPTY), clock));
     }
 }

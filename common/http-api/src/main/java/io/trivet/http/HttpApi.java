@@ -74,13 +74,13 @@ public final class HttpApi {
     }
 
     private static Backend requiringMap(Backend backend) {
-        return backend.with(new Backend.GatewayCalls(
+        return backend.with(
                 operation -> backend.cluster().map().isPresent()
                         ? backend.operations().submit(operation)
                         : Future.failedFuture(ClusterLookup.noClusterMap()),
                 transaction -> backend.cluster().map().isPresent()
                         ? backend.transactions().run(transaction)
-                        : Future.failedFuture(ClusterLookup.noClusterMap())));
+                        : Future.failedFuture(ClusterLookup.noClusterMap()));
     }
 
     /** Add further routes before the server listens. */

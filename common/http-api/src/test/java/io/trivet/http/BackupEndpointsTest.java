@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,14 +76,7 @@ final class BackupEndpointsTest {
     @Test
     void streamsCopiesRestartsAndUpdatesAsDocumented() throws IOException, InterruptedException {
         ListedKey item = new ListedKey(
-                Bytes.utf8("k"),
-                RowStamp.NONE,
-                3,
-                255,
-                0,
-                "t",
-                1,
-                ListedKey.Payload.of(Bytes.utf8("v"), KeyClock.NONE, true));
+                Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, Optional.of(Bytes.utf8("v")), KeyClock.NONE);
         Deque<BackupResponse> script = new ArrayDeque<>(List.of(
                 BackupResponse.of(Status.DONE),
                 BackupResponse.of(Status.START_AGAIN),
@@ -118,7 +112,8 @@ final class BackupEndpointsTest {
                 0,
                 "t",
                 1,
-                ListedKey.Payload.of(Bytes.utf8("v"), new KeyClock(0, shared), true));
+                Optional.of(Bytes.utf8("v")),
+                new KeyClock(0, shared));
         SERVER.backups = (request, timeout) -> request.partition() == 1 && request.step() instanceof Step.Copy
                 ? Future.succeededFuture(new BackupResponse(Status.DONE, List.of(item), List.of()))
                 : respond(Status.DONE);

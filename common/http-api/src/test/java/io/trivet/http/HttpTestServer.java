@@ -114,14 +114,14 @@ final class HttpTestServer implements AutoCloseable {
         NodeClock clock = new NodeClock(() -> workers.wallClock() + gatewayAheadMillis, workers::wallClock);
         clock.onCompared(0, false);
         Backend all = new Backend(
-                new Backend.GatewayCalls(gateway::submit, transaction -> TransactionDriver.run(gateway, transaction)),
+                gateway::submit,
+                transaction -> TransactionDriver.run(gateway, transaction),
                 backend,
                 backend,
                 cluster,
                 cluster,
-                new Backend.LeaderCalls(
-                        (request, timeout) -> backups.send(request, timeout),
-                        request -> Future.failedFuture("no leader")),
+                (request, timeout) -> backups.send(request, timeout),
+                request -> Future.failedFuture("no leader"),
                 backend,
                 clock);
         hub = new WatchHub(

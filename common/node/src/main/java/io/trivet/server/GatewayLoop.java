@@ -125,12 +125,14 @@ public final class GatewayLoop {
     private Backend createBackend(Scheduler scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders) {
         AddressLookup directory = node.membership.directory();
         return new Backend(
-                new Backend.GatewayCalls(this::submit, this::run),
+                this::submit,
+                this::run,
                 new ClusterKeyListing(leaders, scheduler, search, new SecureRandom()::nextLong),
                 new RpcStorageClient(endpoint, scheduler, node.cluster, directory),
                 node.cluster,
                 new RpcAdminClient(endpoint, node.membership.nodeList(), scheduler, node.leave, node.isLeaving),
-                new Backend.LeaderCalls(leaders, leaders),
+                leaders,
+                leaders,
                 node.telemetry,
                 node.membership.clock());
     }

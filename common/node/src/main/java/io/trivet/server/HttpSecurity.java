@@ -36,8 +36,7 @@ final class HttpSecurity {
         this.auth = settings.api().access().auth();
         this.oidc = auth.oidc().map(provider -> new OidcVerifier(vertx, scheduler, provider));
         this.authentication = new NodeAuthentication(vertx, auth, oidc.map(TokenVerifier.class::cast));
-        this.auditor = settings.logs()
-                .audit()
+        this.auditor = settings.audit()
                 .map(audit -> new HttpAuditor(new AuditLog(audit, settings.name(), System::currentTimeMillis)));
         registerMetrics();
     }

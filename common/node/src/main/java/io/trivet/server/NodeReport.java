@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record NodeReport(Vertx vertx, ServerSettings settings, Metrics metrics) {
     Future<JsonObject> collect() {
         JsonObject shown = new JsonObject();
-        settings.logs().shownSettings().forEach(shown::put);
+        settings.shownSettings().forEach(shown::put);
         JsonObject report = new JsonObject()
                 .put("name", settings.name())
                 .put("version", Release.OWN.name())

@@ -23,10 +23,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings that workers and controllers have in common. */
+/**
+ * The settings that workers and controllers have in common.
+ *
+ * @param shownSettings all settings that the user has set, with secrets masked
+ * @param sharedSettings the settings that a diagnosis compares between nodes
+ */
 public record ServerSettings(
-        Node node,
-        Logs logs,
+        String name,
+        String zone,
+        Duration stopTimeout,
+        Logging.Format logFormat,
+        Logging.Threshold logLevel,
+        Map<String, String> shownSettings,
+        List<NodeInventory.Shared> sharedSettings,
+        Optional<AuditSettings> audit,
         HttpListenerSettings http,
         ClusterSettings cluster,
         HttpApiSettings api,
@@ -68,21 +79,6 @@ public record ServerSettings(
     private static final SettingGroup GROUP =
             new SettingGroup("Every node", List.of(NAME, ZONE, MEMORY, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL), List.of());
 
-    public record Node(String name, String zone, Duration stopTimeout) {}
-
-    /**
-     * The format and level of the node's own log, and its audit log if that is on.
-     *
-     * @param shownSettings all settings that the user has set, with secrets masked
-     * @param sharedSettings the settings that a diagnosis compares between nodes
-     */
-    public record Logs(
-            Logging.Format format,
-            Logging.Threshold level,
-            Map<String, String> shownSettings,
-            List<NodeInventory.Shared> sharedSettings,
-            Optional<AuditSettings> audit) {}
-
     /** The common setting groups, followed by the groups of a worker or a controller. */
     public static List<SettingGroup> groupsWith(SettingGroup... roleGroups) {
         List<SettingGroup> groups = new ArrayList<>(List.of(
@@ -100,25 +96,18 @@ public record ServerSettings(
         return List.copyOf(groups);
     }
 
-    public String name() {
-        return node.name();
-    }
-
-    public String zone() {
-        return node.zone();
-    }
-
     public static ServerSettings read(Configuration configuration) {
         ClusterSettings cluster = ClusterSettings.read(configuration);
         HttpListenerSettings http = HttpListenerSettings.read(configuration, cluster.host());
         return new ServerSettings(
-                new Node(configuration.get(NAME), configuration.get(ZONE), configuration.get(STOP_TIMEOUT)),
-                new Logs(
-                        configuration.get(LOG_FORMAT),
-                        configuration.get(LOG_LEVEL),
-                        configuration.explicitValues(),
-                        InventorySource.sharedSettings(configuration),
-                        AuditSettings.read(configuration)),
+                configuration.get(NAME),
+                configuration.get(ZONE),
+                configuration.get(STOP_TIMEOUT),
+                configuration.get(LOG_FORMAT),
+                configuration.get(LOG_LEVEL),
+                configuration.explicitValues(),
+                InventorySource.sharedSettings(configuration),
+                AuditSettings.read(configuration),
                 http,
                 cluster,
                 HttpApiSettings.read(configuration, http, cluster.tls().certificateName()),

@@ -32,9 +32,9 @@ public final class ServerStartup {
             Vertx vertx, JsonObject json, Map<String, String> environment, List<SettingGroup> groups) {
         rejectClusteredVertx(vertx);
         Configuration configuration = Configuration.read(json, environment, groups);
-        ServerSettings.Logs logs = ServerSettings.read(configuration).logs();
-        Logging.configure(logs.format(), logs.level());
-        LOG.info("settings: {}", logs.shownSettings());
+        ServerSettings settings = ServerSettings.read(configuration);
+        Logging.configure(settings.logFormat(), settings.logLevel());
+        LOG.info("settings: {}", settings.shownSettings());
         return configuration;
     }
 
@@ -53,8 +53,7 @@ public final class ServerStartup {
                                 List.of(name + "=" + host + " is not an address of this machine."));
                     }
                 });
-        settings.logs()
-                .audit()
+        settings.audit()
                 .filter(audit -> !audit.usesStandardOutput())
                 .ifPresent(audit -> requireWritable("AUDIT_FILE", audit.file()));
     }

@@ -28,7 +28,7 @@ final class ServerSettingsTest {
         ServerSettings settings = read(Map.of("TRIVET_NAME", "w1"));
         assertEquals("w1", settings.name());
         assertEquals("default", settings.zone());
-        assertEquals(Logging.Format.TEXT, settings.logs().format());
+        assertEquals(Logging.Format.TEXT, settings.logFormat());
         assertEquals(
                 new HttpListenerSettings(
                         "127.0.0.1",

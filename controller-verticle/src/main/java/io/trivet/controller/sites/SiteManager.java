@@ -49,8 +49,8 @@ public final class SiteManager {
         this.cluster = backend.cluster();
         this.isActive = isActive;
         this.records = new SiteRecords(server.openGateway(scheduler, server.endpoint())::submit);
-        this.connections = new SiteConnections(
-                new SiteHttpClient(vertx, settings), backend.leaders().linkRequests(), server.metrics());
+        this.connections =
+                new SiteConnections(new SiteHttpClient(vertx, settings), backend.linkRequests(), server.metrics());
         this.monitor = new SiteMonitor(server.metrics());
     }
 

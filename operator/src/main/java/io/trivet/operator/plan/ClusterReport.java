@@ -12,25 +12,22 @@ import java.util.stream.Collectors;
  *
  * @param current false if another node has a newer cluster map, in which more workers may exist
  * @param workers all workers in the cluster map that were not removed, the oldest first
+ * @param moving counts partitions, as do {@code underReplicated} and {@code unavailable}
  * @param outage says what has no quorum
+ * @param releases the names of the live nodes' releases
+ * @param finalizable whether all nodes run a release that waits for its finalization
  */
 public record ClusterReport(
         String id,
         boolean current,
         List<Worker> workers,
-        Replication replication,
+        int replicationFactor,
+        int moving,
+        int underReplicated,
         int unavailable,
         Optional<String> outage,
-        Releases releases) {
-
-    /** The replication factor of the cluster map, and two counts of partitions. */
-    public record Replication(int factor, int moving, int underReplicated) {}
-
-    /**
-     * @param names those of the live nodes
-     * @param finalizable whether all nodes run a release that waits for its finalization
-     */
-    public record Releases(String names, boolean finalizable) {}
+        String releases,
+        boolean finalizable) {
 
     /**
      * One database in the cluster map. A name occurs twice after a pod has got an empty disk.
@@ -78,16 +75,13 @@ public record ClusterReport(
                 status.id(),
                 live.stream().allMatch(versions -> versions.map() <= status.mapVersion()),
                 workers,
-                new Replication(
-                        status.replicas(),
-                        partitions.moving(),
-                        Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count()))),
+                status.replicas(),
+                partitions.moving(),
+                Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count())),
                 partitions.unavailable(),
                 partitions.outage(),
-                new Releases(
-                        releases,
-                        status.upgrade().pending()
-                                && status.upgrade().obstacle().isEmpty()));
+                releases,
+                status.upgrade().pending() && status.upgrade().obstacle().isEmpty());
     }
 
     List<Worker> workersNamed(String name) {

@@ -22,7 +22,7 @@ public record EvictionPolicy(Optional<String> objection, boolean unreadyMayGo) {
         if (unready > 0) {
             return new EvictionPolicy(Optional.of("a worker is not ready"), unready == 1);
         }
-        boolean complete = report.replication().underReplicated() == 0
+        boolean complete = report.underReplicated() == 0
                 && report.workers().stream().allMatch(worker -> worker.healthy() || worker.isEmpty());
         return new EvictionPolicy(complete ? Optional.empty() : Optional.of("replicas are missing"), false);
     }

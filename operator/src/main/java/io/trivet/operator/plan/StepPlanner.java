@@ -32,7 +32,7 @@ public final class StepPlanner {
         this.seen = seen;
         this.pods = seen.pods();
         // A lower replication factor may need the workers' restart. A drain before that restart could never end.
-        int factor = seen.report().map(report -> report.replication().factor()).orElse(0);
+        int factor = seen.report().map(ClusterReport::replicationFactor).orElse(0);
         this.count = Math.max(cluster.workerCount(), Math.min(factor, pods.size()));
     }
 
@@ -61,7 +61,7 @@ public final class StepPlanner {
                 .or(() -> restart(report, WorkerPod::isReady))
                 .or(() -> awaitPods(pod -> true))
                 .or(() -> awaitReplicas(report))
-                .orElseGet(() -> report.releases().finalizable() ? finalizeUpgrade() : Step.DONE);
+                .orElseGet(() -> report.finalizable() ? finalizeUpgrade() : Step.DONE);
     }
 
     /** A worker that becomes unready starts the time again, because the new release may be the cause. */
@@ -245,14 +245,12 @@ public final class StepPlanner {
     }
 
     private static Optional<Step> awaitReplicas(ClusterReport report) {
-        ClusterReport.Replication replication = report.replication();
-        if (replication.underReplicated() > 0) {
+        if (report.underReplicated() > 0) {
             return waiting(
-                    "WaitingForReplicas",
-                    "Waiting for " + replication.underReplicated() + " under-replicated partitions.");
+                    "WaitingForReplicas", "Waiting for " + report.underReplicated() + " under-replicated partitions.");
         }
-        return replication.moving() > 0
-                ? waiting("WaitingForReplicas", "Waiting for " + replication.moving() + " moving partitions.")
+        return report.moving() > 0
+                ? waiting("WaitingForReplicas", "Waiting for " + report.moving() + " moving partitions.")
                 : Optional.empty();
     }
 

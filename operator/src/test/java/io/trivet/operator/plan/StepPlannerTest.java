@@ -124,9 +124,10 @@ final class StepPlannerTest {
                     "membership": "active", "replicas": 5, "map_voter": true},
                    {"name": "b", "status": "UP", "version": "2", "map_version": 8}]}
                 """).getMap()));
-        assertEquals(3, report.replication().underReplicated());
+        assertEquals(3, report.underReplicated());
         assertFalse(report.current());
-        assertEquals(new ClusterReport.Releases("1,2", false), report.releases());
+        assertEquals("1,2", report.releases());
+        assertFalse(report.finalizable());
     }
 
     private static Map<String, String> parse(String differences) {
@@ -179,13 +180,13 @@ final class StepPlannerTest {
                 "id",
                 !facts.containsKey("stale"),
                 workers,
-                new ClusterReport.Replication(
-                        Integer.parseInt(facts.getOrDefault("factor", "3")),
-                        facts.containsKey("moving") ? 1 : 0,
-                        facts.containsKey("missing") ? 1 : 0),
+                Integer.parseInt(facts.getOrDefault("factor", "3")),
+                facts.containsKey("moving") ? 1 : 0,
+                facts.containsKey("missing") ? 1 : 0,
                 0,
                 Optional.ofNullable(facts.get("outage")),
-                new ClusterReport.Releases("1", facts.containsKey("upgraded")));
+                "1",
+                facts.containsKey("upgraded"));
     }
 
     private static ClusterReport.Worker worker(int ordinal, int number, String facts) {

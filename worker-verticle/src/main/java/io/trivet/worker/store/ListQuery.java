@@ -113,15 +113,6 @@ record ListQuery(String sql) implements FencedQuery<ListQuery.Request, ListPage>
 
     private static ListedKey item(Row row, boolean withValue) {
         KeyState state = RowColumns.row(row, 1).state();
-        KeyState.Content.Value value = (KeyState.Content.Value) state.content();
-        return new ListedKey(
-                RowColumns.bytes(row, 0),
-                state.etag(),
-                state.version(),
-                state.expiresAt(),
-                state.writtenAt(),
-                value.mediaType(),
-                row.getInteger("size"),
-                ListedKey.Payload.of(value.bytes(), state.clock(), withValue));
+        return ListedKey.of(RowColumns.bytes(row, 0), state, row.getInteger("size"), withValue);
     }
 }

@@ -6,6 +6,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
 import java.util.List;
@@ -71,22 +72,19 @@ final class ListCodec {
     }
 
     static List<ListedKey> readKeys(ByteReader from, boolean extended) {
-        return from.readList(
-                MIN_LISTED_KEY_BYTES,
-                in -> new ListedKey(
-                        in.readBytes(),
-                        in.readStamp(),
-                        in.readVarint(),
-                        in.readExpiry(),
-                        in.readVarint(),
-                        in.readString(),
-                        in.readVarint(Integer.MAX_VALUE),
-                        readPayload(in, extended)));
+        return from.readList(MIN_LISTED_KEY_BYTES, in -> readKey(in, extended));
     }
 
-    private static ListedKey.Payload readPayload(ByteReader in, boolean extended) {
+    private static ListedKey readKey(ByteReader in, boolean extended) {
+        Bytes key = in.readBytes();
+        RowStamp etag = in.readStamp();
+        long version = in.readVarint();
+        long expiresAt = in.readExpiry();
+        long writtenAt = in.readVarint();
+        String contentType = in.readString();
+        int size = in.readVarint(Integer.MAX_VALUE);
         Optional<Bytes> value = in.readOptional(ByteReader::readBytes);
         KeyClock clock = new KeyClock(extended ? in.readVarint() : 0, value.isEmpty() ? Bytes.EMPTY : in.readBytes());
-        return new ListedKey.Payload(value, clock);
+        return new ListedKey(key, etag, version, expiresAt, writtenAt, contentType, size, value, clock);
     }
 }

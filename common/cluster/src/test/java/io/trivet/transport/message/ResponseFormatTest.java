@@ -84,7 +84,8 @@ final class ResponseFormatTest {
                 item.writtenAt(),
                 item.contentType(),
                 item.size(),
-                new ListedKey.Payload(item.value(), new KeyClock(0, item.shared())));
+                item.value(),
+                new KeyClock(0, item.shared()));
     }
 
     private void addNodeResponses() {

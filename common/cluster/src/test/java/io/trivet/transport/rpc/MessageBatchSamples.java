@@ -224,10 +224,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
     }
 
     private ListedKey listedKey() {
-        ListedKey.Payload payload = random.nextBoolean()
-                ? ListedKey.Payload.of(bytes(), new KeyClock(0, bytes()), true)
-                : ListedKey.Payload.NONE;
-        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), payload);
+        Optional<Bytes> value = optional(this::bytes);
+KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
+        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), value, clock);
     }
 
     public ClusterMap map() {

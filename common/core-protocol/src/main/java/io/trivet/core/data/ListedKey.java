@@ -6,6 +6,8 @@ import java.util.Optional;
  * One key or folder of a listing. Deleted keys are not listed.
  *
  * @param size the size of the value in bytes
+ * @param value empty unless the request included values
+ * @param clock has shared bytes only together with the value
  */
 public record ListedKey(
         Bytes key,
@@ -15,53 +17,43 @@ public record ListedKey(
         long writtenAt,
         String contentType,
         int size,
-        Payload payload) {
-    /** The value and the clock's shared bytes are empty unless the request included values. */
-    public record Payload(Optional<Bytes> value, KeyClock clock) {
-        public static final Payload NONE = new Payload(Optional.empty(), KeyClock.NONE);
-
-        public static Payload of(Bytes value, KeyClock clock, boolean withValue) {
-            return withValue
-                    ? new Payload(Optional.of(value), clock)
-                    : new Payload(Optional.empty(), KeyClock.of(clock.fencingNumber()));
-        }
-    }
-
+        Optional<Bytes> value,
+        KeyClock clock) {
     public static ListedKey folder(Bytes name) {
-        return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Payload.NONE);
+        return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Optional.empty(), KeyClock.NONE);
     }
 
     /** Returns empty for a tombstone. */
     public static Optional<ListedKey> of(Bytes key, Row row, boolean withValue) {
         KeyState state = row.state();
-        if (!(state.content() instanceof KeyState.Content.Value content)) {
-            return Optional.empty();
-        }
-        return Optional.of(new ListedKey(
+        return state.isPresent() ? Optional.of(of(key, state, state.content().length(), withValue)) : Optional.empty();
+    }
+
+    /** Lists a key that is present. Without {@code withValue}, the state may lack the bytes of its value. */
+    public static ListedKey of(Bytes key, KeyState state, int size, boolean withValue) {
+        KeyState.Content.Value content = (KeyState.Content.Value) state.content();
+        return new ListedKey(
                 key,
                 state.etag(),
                 state.version(),
                 state.expiresAt(),
                 state.writtenAt(),
                 content.mediaType(),
-                content.bytes().length(),
-                Payload.of(content.bytes(), state.clock(), withValue)));
-    }
-
-    public Optional<Bytes> value() {
-        return payload.value;
+                size,
+                withValue ? Optional.of(content.bytes()) : Optional.empty(),
+                withValue ? state.clock() : KeyClock.of(state.fencingNumber()));
     }
 
     public Bytes shared() {
-        return payload.clock.shared();
+        return clock.shared();
     }
 
     /** Returns 0 in a backup, and in the first cluster version. */
     public long fencingNumber() {
-        return payload.clock.fencingNumber();
+        return clock.fencingNumber();
     }
 
-    /** Returns the size of the key and its payload. */
+    /** Returns the size of the key, the value and the shared bytes. */
     public int bytes() {
         return key.length() + shared().length() + (value().isPresent() ? size : 0);
     }

@@ -12,6 +12,7 @@ import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +32,8 @@ final class LaneKeyListingTest {
                 0,
                 "text/plain",
                 value.length(),
-                ListedKey.Payload.of(Bytes.utf8(value), KeyClock.NONE, true));
+                Optional.of(Bytes.utf8(value)),
+                KeyClock.NONE);
     }
 
     private static ListedKey item(String key, String value) {

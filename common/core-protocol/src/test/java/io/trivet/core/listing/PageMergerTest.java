@@ -12,6 +12,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.KeyListing.Query;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +28,9 @@ final class PageMergerTest {
     }
 
     private static ListedKey item(String key) {
-        ListedKey.Payload value = ListedKey.Payload.of(Bytes.utf8("ten bytes."), KeyClock.NONE, true);
-        return new ListedKey(Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value);
+        Optional<Bytes> value = Optional.of(Bytes.utf8("ten bytes."));
+        return new ListedKey(
+                Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value, KeyClock.NONE);
     }
 
     private static KeyListing.Page page(Query query, LanePage... pages) {

@@ -15,36 +15,30 @@ import io.vertx.core.Future;
  * futures there.
  */
 public record Backend(
-        GatewayCalls gateway,
+        Operations operations,
+        Transactions transactions,
         KeyListing listing,
         WorkerStorageClient storage,
 
         ClusterInfo cluster,
         AdminClient admin,
-        LeaderCalls leaders,
+        BackupTransport backups,
+        LinkRequestClient linkRequests,
         TelemetrySource telemetry,
         NodeClock clock) {
-    public Backend with(GatewayCalls other) {
-        return new Backend(other, listing, storage, cluster, admin, leaders, telemetry, clock);
+    public Backend with(Operations otherOperations, Transactions otherTransactions) {
+        return new Backend(
+                otherOperations,
+                otherTransactions,
+                listing,
+                storage,
+                cluster,
+                admin,
+                backups,
+                linkRequests,
+                telemetry,
+                clock);
     }
-
-    public Operations operations() {
-        return gateway.operations;
-    }
-
-    public Transactions transactions() {
-        return gateway.transactions;
-    }
-
-    public BackupTransport backups() {
-        return leaders.backups;
-    }
-
-    /** The requests for whole partitions. */
-    public record LeaderCalls(BackupTransport backups, LinkRequestClient linkRequests) {}
-
-    /** The two ways to read and write keys. */
-    public record GatewayCalls(Operations operations, Transactions transactions) {}
 
     /** Runs client operations, usually through the gateway. */
     @FunctionalInterface

@@ -87,7 +87,7 @@ public final class LongPollEndpoint implements Endpoint {
                 .watch(new WatchFilter(key, false, false), Optional.empty(), poll::onEvent)
                 .orElseThrow(WatchEndpoint::cannotWatch);
         Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.cancel());
-        request.waiting().disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
+        request.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
         poll.readKey();
         // The key may change between the first read and the moment the subscription takes effect.
         subscription.whenCovered(key).onSuccess(covered -> poll.readKey());

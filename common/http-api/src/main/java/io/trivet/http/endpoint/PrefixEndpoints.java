@@ -139,10 +139,7 @@ public final class PrefixEndpoints {
             // After a pause of this node, the client may have finished elsewhere, and may have written new keys.
             long millisLeft = deadline - scheduler.nowMillis();
             if (millisLeft <= 0
-                    || request.waiting()
-                            .disconnected()
-                            .filter(Future::isComplete)
-                            .isPresent()) {
+                    || request.disconnected().filter(Future::isComplete).isPresent()) {
                 return Future.failedFuture(new ProblemException(
                         ProblemType.UNAVAILABLE, "The request ran out of time. Nothing was changed. Retry it."));
             }

@@ -55,7 +55,7 @@ final class AcquireRequest {
     Future<WriteReceipt> start() {
         ask();
         Scheduler.Cancellable end = scheduler.schedule(Math.max(1, action.waitMillis()), this::ask);
-        request.waiting().disconnected().ifPresent(gone -> gone.onComplete(closed -> onDisconnected()));
+        request.disconnected().ifPresent(gone -> gone.onComplete(closed -> onDisconnected()));
         return result.future().andThen(done -> {
             end.cancel();
             waiters.remove(this);
@@ -67,9 +67,8 @@ final class AcquireRequest {
         if (!asking && !result.future().isComplete()) {
             asking = true;
             askedAt = scheduler.nowMillis();
-            Future<Void> allowed = answers == 0
-                    ? Future.succeededFuture()
-                    : request.waiting().recheck().get();
+            Future<Void> allowed =
+                    answers == 0 ? Future.succeededFuture() : request.recheck().get();
             allowed.compose(still -> submit(action.withWait(millisLeft()), request.audit()))
                     .onComplete(this::onAnswer);
         }

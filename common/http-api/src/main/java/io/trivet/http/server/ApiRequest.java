@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  * @param authenticated empty only for routes that need no credentials
  * @param audit empty if the audit log is off
  * @param ticket accounts for the memory that the request holds
+ * @param queuedMillis the part of the timeout that has passed in the {@link RequestQueue}
+ * @param disconnected completes if the client disconnects early; present only if the route notices that
+ * @param recheck fails if the caller has lost its access during a long poll
  */
 public record ApiRequest(
         MultiMap headers,
@@ -23,26 +26,19 @@ public record ApiRequest(
         Optional<Caller> authenticated,
         Optional<RequestAudit> audit,
         RequestMemory.Ticket ticket,
-        Waiting waiting) {
-    /**
-     * The client's wait for the response.
-     *
-     * @param queuedMillis the part of the timeout that has passed in the {@link RequestQueue}
-     * @param disconnected completes if the client disconnects early; present only if the route notices that
-     * @param recheck fails if the caller has lost its access during a long poll
-     */
-    public record Waiting(long queuedMillis, Optional<Future<Void>> disconnected, Supplier<Future<Void>> recheck) {
-        static final Waiting JUST_STARTED = new Waiting(0, Optional.empty(), Future::succeededFuture);
-    }
+        long queuedMillis,
+        Optional<Future<Void>> disconnected,
+        Supplier<Future<Void>> recheck) {
 
     /** A long poll or a waiter for a lock passes 0, because each of its later calls has the whole timeout. */
     public ApiRequest afterQueue(long millis) {
-        Waiting queued = new Waiting(millis, waiting.disconnected, waiting.recheck);
-        return new ApiRequest(headers, pathVariable, query, body, authenticated, audit, ticket, queued);
+        return new ApiRequest(
+                headers, pathVariable, query, body, authenticated, audit, ticket, millis, disconnected, recheck);
     }
 
     public ApiRequest withPathVariable(String variable) {
-        return new ApiRequest(headers, variable, query, body, authenticated, audit, ticket, waiting);
+        return new ApiRequest(
+                headers, variable, query, body, authenticated, audit, ticket, queuedMillis, disconnected, recheck);
     }
 
     /** Whether the request renews or releases a lock, or renews a key with a conditional touch. */

@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -156,12 +157,13 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                     if (route.kind() == Route.Kind.ADMIN) {
                         audit.ifPresent(RequestAudit::beginChange);
                     }
-                    ApiRequest.Waiting waiting = route.mayNoticeDisconnect(target.query())
-                            ? new ApiRequest.Waiting(
-                                    0, Optional.of(disconnected()), () -> unlessRevoked(Future.succeededFuture()))
-                            : ApiRequest.Waiting.JUST_STARTED;
+                    boolean waits = route.mayNoticeDisconnect(target.query());
+                    Optional<Future<Void>> gone = waits ? Optional.of(disconnected()) : Optional.empty();
+                    Supplier<Future<Void>> recheck =
+                            waits ? () -> unlessRevoked(Future.succeededFuture()) : Future::succeededFuture;
                     Future<ApiResponse> response = server.serve(
-                            route, new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, waiting));
+                            route,
+                            new ApiRequest(headers, variable, query, bytes, caller, audit, ticket, 0, gone, recheck));
                     // Even a 404 would reveal a change.
                     return isLongPoll ? unlessRevoked(response) : response;
                 })

@@ -116,7 +116,7 @@ public final class KeyValueService {
     public long timeoutMillis(ApiRequest request) {
         long timeoutMillis = RequestFieldParser.timeoutMillis(
                 request.query(), settings.timeouts().requestMillis());
-        return Math.max(1, timeoutMillis - request.waiting().queuedMillis());
+        return Math.max(1, timeoutMillis - request.queuedMillis());
     }
 
     public Future<WriteReceipt> write(Bytes key, Action action, ApiRequest request) {

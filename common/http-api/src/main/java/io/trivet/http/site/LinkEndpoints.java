@@ -66,7 +66,7 @@ public final class LinkEndpoints {
                     check(pull, stored.value().plan(), site, request.caller());
                     request.ticket().reserveResponse(LinkSettings.DEFAULTS.pullBytes());
                     long deadline = scheduler.nowMillis() + MAX_READ_MILLIS;
-                    return new PullResponder(records, backend.leaders().linkRequests(), site, LinkSettings.DEFAULTS)
+                    return new PullResponder(records, backend.linkRequests(), site, LinkSettings.DEFAULTS)
                             .pull(pull, () -> scheduler.nowMillis() > deadline);
                 })
                 .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
