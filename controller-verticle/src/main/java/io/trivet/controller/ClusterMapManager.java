@@ -279,7 +279,7 @@ final class ClusterMapManager {
         List<UUID> lost = command.lost().stream()
                 .mapToObj(worker -> known.worker(worker).orElseThrow().identity())
                 .toList();
-        RpcRequest declareLost = new RpcRequest.DeclareLost(known.clusterId(), lost);
+        RpcRequest<?> declareLost = new RpcRequest.DeclareLost(known.clusterId(), lost);
         // A dropped message is sent again when the command is retried.
         starting.forEach(node ->
                 candidacy.endpoint().send(node.address(EventBusAddresses.MAIN_ENDPOINT), declareLost, TICK_MILLIS));

@@ -57,6 +57,6 @@ final class MapVoterClient implements ReplicaClient {
                 .map(WorkerDiscovery::mapVoterAddress)
                 .map(address -> endpoint.send(address, new RpcRequest.ToReplica(request), TIMEOUT_MILLIS))
                 .orElseGet(() -> Future.failedFuture("map voter " + worker + " is not available"))
-                .map(response -> ((RpcResponse.FromReplica) response).response());
+                .map(RpcResponse.FromReplica::response);
     }
 }

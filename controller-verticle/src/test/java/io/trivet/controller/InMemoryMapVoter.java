@@ -70,7 +70,7 @@ final class InMemoryMapVoter {
         store = new StoreReport(Status.UNAVAILABLE, "gone", 0, 0, 0);
     }
 
-    private Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+    private Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
         return request instanceof RpcRequest.ToReplica toReplica && store.status() == Status.HEALTHY
                 ? replica.handle(toReplica.request()).map(RpcResponse.FromReplica::new)
                 : Future.failedFuture("unexpected request");

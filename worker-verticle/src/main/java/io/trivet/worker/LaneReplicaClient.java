@@ -153,6 +153,6 @@ final class LaneReplicaClient implements ReplicaClient {
                 .flatMap(address -> endpoint.map(from -> from.send(address, call, timeLimit)))
                 .map(sent -> latency.measure(worker, request, sent))
                 .orElseGet(() -> Future.failedFuture("worker " + worker + " is not reachable"))
-                .map(response -> ((RpcResponse.FromReplica) response).response());
+                .map(RpcResponse.FromReplica::response);
     }
 }

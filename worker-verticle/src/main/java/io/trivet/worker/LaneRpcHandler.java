@@ -47,7 +47,7 @@ final class LaneRpcHandler implements RpcHandler {
     }
 
     @Override
-    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
         if (request instanceof RpcRequest.ToReplica replicaCall) {
             return handleReplicaRequest(replicaCall.request()).map(RpcResponse.FromReplica::new);
         } else if (request instanceof RpcRequest.Execute execution) {

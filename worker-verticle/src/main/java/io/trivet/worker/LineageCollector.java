@@ -8,7 +8,6 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
-import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -101,7 +100,7 @@ final class LineageCollector {
     private void ask(int number, String address) {
         endpoint.send(address, new RpcRequest.GetLineage(ownLineage.get().identity()), 2 * RETRY_MILLIS)
                 .onSuccess(response -> {
-                    responses.putIfAbsent(number, ((RpcResponse.Lineage) response).lineage());
+                    responses.putIfAbsent(number, response.lineage());
                     decide();
                 });
     }

@@ -64,7 +64,7 @@ final class ClockComparison {
                         .map(node -> node.address(EventBusAddresses.MAIN_ENDPOINT))
                         .map(address -> endpoint.send(address, new RpcRequest.GetClock(), MAX_READING_MILLIS))
                         .orElseGet(() -> Future.failedFuture("the worker is silent"))
-                        .map(response -> ((RpcResponse.Clock) response).wallClockMillis()));
+                        .map(RpcResponse.Clock::wallClockMillis));
     }
 
     void start() {

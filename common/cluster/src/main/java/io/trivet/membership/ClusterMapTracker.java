@@ -31,7 +31,7 @@ public final class ClusterMapTracker {
     /** Sends a request to a node that has the map. */
     @FunctionalInterface
     public interface MapSource {
-        Future<RpcResponse> send(RpcRequest request);
+        Future<RpcResponse.NewestMap> send(RpcRequest.GetMap request);
     }
 
     /** Calls the listener with the current map, if any, and then with every newer map. */
@@ -88,8 +88,8 @@ public final class ClusterMapTracker {
             fetching = true;
             source.send(new RpcRequest.GetMap()).onComplete(fetched -> {
                 fetching = false;
-                if (fetched.succeeded() && fetched.result() instanceof RpcResponse.NewestMap response) {
-                    response.map().ifPresent(this::offer);
+                if (fetched.succeeded()) {
+                    fetched.result().map().ifPresent(this::offer);
                 }
             });
         }

@@ -23,9 +23,9 @@ final class ClusterMapTrackerTest {
     private final ClusterMap first = MembershipSamples.map(4);
     private final ClusterMap second = first.withWorker(MembershipSamples.worker(3));
     private final List<ClusterMap> notified = new ArrayList<>();
-    private final List<Promise<RpcResponse>> requests = new ArrayList<>();
+    private final List<Promise<RpcResponse.NewestMap>> requests = new ArrayList<>();
 
-    private Future<RpcResponse> ask(RpcRequest request) {
+    private Future<RpcResponse.NewestMap> ask(RpcRequest.GetMap request) {
         assertEquals(new RpcRequest.GetMap(), request);
         requests.add(Promise.promise());
         return requests.get(requests.size() - 1).future();

@@ -87,7 +87,7 @@ public final class Doctor {
     }
 
     /** Answers {@link RpcRequest.GetClock}, {@link RpcRequest.GetInventory} and {@link RpcRequest.GetFacts}. */
-    public Future<RpcResponse> answer(RpcRequest request) {
+    public Future<RpcResponse> answer(RpcRequest<?> request) {
         if (request instanceof RpcRequest.GetInventory) {
             return Future.succeededFuture(new RpcResponse.Inventory(ownInventory(false)));
         }
@@ -101,10 +101,10 @@ public final class Doctor {
     }
 
     Future<NodeFacts> factsOf(NodeInfo node) {
-        return ask(node, new RpcRequest.GetFacts()).map(response -> ((RpcResponse.Facts) response).facts());
+        return ask(node, new RpcRequest.GetFacts()).map(RpcResponse.Facts::facts);
     }
 
-    private Future<RpcResponse> ask(NodeInfo node, RpcRequest request) {
+    private <R extends RpcResponse> Future<R> ask(NodeInfo node, RpcRequest<R> request) {
         return endpoint.send(node.address(EventBusAddresses.MAIN_ENDPOINT), request, FACTS_TIMEOUT_MILLIS);
     }
 
@@ -133,7 +133,7 @@ public final class Doctor {
         for (NodeInfo node : otherLiveNodes()) {
             answers.add(factsOf(node).map(answer -> byNode.put(node.name(), answer)));
             answers.add(ask(node, new RpcRequest.GetInventory())
-                    .map(answer -> inventories.put(node.name(), ((RpcResponse.Inventory) answer).inventory())));
+                    .map(answer -> inventories.put(node.name(), answer.inventory())));
         }
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();

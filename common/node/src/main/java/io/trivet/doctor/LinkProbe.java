@@ -5,7 +5,6 @@ import io.trivet.membership.NodeInfo;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.RpcRequest;
-import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -47,7 +46,7 @@ record LinkProbe(RpcEndpoint endpoint, Scheduler scheduler, LongSupplier systemC
         return endpoint.send(address, new RpcRequest.GetClock(), timeoutMillis).map(response -> {
             long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sentAtNanos);
             long halfway = (sentAtMillis + systemClock.getAsLong()) / 2;
-            return new Link(node.name(), micros, relayed, ((RpcResponse.Clock) response).wallClockMillis() - halfway);
+            return new Link(node.name(), micros, relayed, response.wallClockMillis() - halfway);
         });
     }
 }

@@ -26,7 +26,7 @@ final class NodeRpcHandler implements RpcHandler {
     static RpcHandler responsesOnly(LineageSource lineages) {
         return new RpcHandler() {
             @Override
-            public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+            public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
                 return Future.failedFuture("a gateway's endpoint handles no requests");
             }
 
@@ -38,7 +38,7 @@ final class NodeRpcHandler implements RpcHandler {
     }
 
     @Override
-    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
         if (request instanceof RpcRequest.GetMap) {
             return Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
         } else if (request instanceof RpcRequest.GetFacts

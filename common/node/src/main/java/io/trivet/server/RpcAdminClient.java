@@ -78,7 +78,6 @@ final class RpcAdminClient implements AdminClient {
         }
         long timeoutMillis = Math.min(ATTEMPT_TIMEOUT_MILLIS, deadline - scheduler.nowMillis());
         return endpoint.send(address.get(), new RpcRequest.RunCommand(command), timeoutMillis)
-                .map(CommandResult.class::cast)
                 .otherwise(cause -> cause instanceof RpcException.NotSent
                         ? notSent(cause.getMessage())
                         : new CommandResult(CommandResult.Status.UNKNOWN, 0, cause.getMessage()));

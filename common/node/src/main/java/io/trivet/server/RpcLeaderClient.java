@@ -61,7 +61,7 @@ final class RpcLeaderClient implements ListingTransport, WatchFeedClient, Backup
     @Override
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long timeoutMillis) {
         return endpoint.send(address, new RpcRequest.PollChanges(poll), timeoutMillis)
-                .map(response -> ((RpcResponse.PolledChanges) response).changes());
+                .map(RpcResponse.PolledChanges::changes);
     }
 
     @Override
@@ -72,13 +72,13 @@ final class RpcLeaderClient implements ListingTransport, WatchFeedClient, Backup
     @Override
     public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
         return send(laneOf(worker, query), new RpcRequest.ListKeys(query), timeoutMillis)
-                .map(response -> ((RpcResponse.KeyPage) response).page());
+                .map(RpcResponse.KeyPage::page);
     }
 
     @Override
     public Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis) {
         return send(laneOf(worker, mark.query()), new RpcRequest.Mark(mark), timeoutMillis)
-                .map(response -> ((RpcResponse.Marked) response).answer());
+                .map(RpcResponse.Marked::answer);
     }
 
     private Optional<String> laneOf(int worker, LaneQuery query) {
@@ -92,10 +92,10 @@ final class RpcLeaderClient implements ListingTransport, WatchFeedClient, Backup
         }
         int leader = search.leader(request.partition());
         List<Integer> partitions = List.of(request.partition());
-        Future<RpcResponse> sent =
+        Future<RpcResponse.BackupPart> sent =
                 send(directory.laneAddress(leader, request.partition()), new RpcRequest.Backup(request), timeoutMillis);
         return search.whileLeading(leader, partitions, sent)
-                .map(response -> ((RpcResponse.BackupPart) response).response())
+                .map(RpcResponse.BackupPart::response)
                 .onComplete(response -> {
                     if (response.failed() || !response.result().isServed()) {
                         search.find(partitions);
@@ -111,10 +111,10 @@ final class RpcLeaderClient implements ListingTransport, WatchFeedClient, Backup
                         map().flatMap(known -> leaderAddress(request.partition())),
                         new RpcRequest.Link(request),
                         timeoutMillis)
-                .map(response -> ((RpcResponse.LinkPage) response).page());
+                .map(RpcResponse.LinkPage::page);
     }
 
-    private Future<RpcResponse> send(Optional<String> leader, RpcRequest request, long timeoutMillis) {
+    private <R extends RpcResponse> Future<R> send(Optional<String> leader, RpcRequest<R> request, long timeoutMillis) {
         return leader.map(address -> endpoint.send(address, request, timeoutMillis)
                         .onFailure(cause -> {
                             if (!(cause instanceof RpcException.RemoteFailure)) {

@@ -15,7 +15,6 @@ import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
-import io.trivet.transport.message.RpcResponse.KeyPage;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -48,7 +47,7 @@ final class RpcStorageClient implements WorkerStorageClient {
                         directory.laneAddress(worker, partition),
                         new RpcRequest.GetStoredRow(partition, key),
                         timeoutMillis))
-                .map(response -> ((RpcResponse.StoredRow) response).row());
+                .map(RpcResponse.StoredRow::row);
     }
 
     private Future<Integer> partition(Bytes key) {
@@ -57,7 +56,8 @@ final class RpcStorageClient implements WorkerStorageClient {
                 .orElseGet(() -> Future.failedFuture(UnavailableException.noClusterMap()));
     }
 
-    private Future<RpcResponse> send(Optional<String> address, RpcRequest request, long timeoutMillis) {
+    private <R extends RpcResponse> Future<R> send(
+            Optional<String> address, RpcRequest<R> request, long timeoutMillis) {
         return address.map(to -> endpoint.send(to, request, timeoutMillis))
                 .orElseGet(() -> Future.failedFuture("no recent heartbeat"))
                 .recover(cause -> Future.failedFuture(
@@ -68,11 +68,11 @@ final class RpcStorageClient implements WorkerStorageClient {
     public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
         PageMerger merger = new PageMerger(
                 new Query(KeySpan.of(Bytes.EMPTY, after), limit, values, MAX_PAGE_BYTES, false, timeoutMillis));
-        RpcRequest stored = new RpcRequest.ListStoredKeys(after, limit, values);
+        RpcRequest.ListStoredKeys stored = new RpcRequest.ListStoredKeys(after, limit, values);
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {
             pages.add(send(Optional.of(address), stored, timeoutMillis)
-                    .onSuccess(response -> merger.add(((KeyPage) response).page()))
+                    .onSuccess(response -> merger.add(response.page()))
                     .mapEmpty());
         }
         return pages.isEmpty()
@@ -105,7 +105,7 @@ final class RpcStorageClient implements WorkerStorageClient {
                                 new RpcRequest.GetStoredRow(search.partition(), search.key()),
                                 Math.max(1, Math.min(POLL_TIMEOUT_MILLIS, remainingMillis)))
                         .onSuccess(response -> {
-                            if (holds((RpcResponse.StoredRow) response, search.atLeast())) {
+                            if (holds(response, search.atLeast())) {
                                 found[0] = found[0].with(worker);
                                 completeIfEnough(search, found[0]);
                             }

@@ -57,7 +57,7 @@ final class RpcWorkerClient implements WorkerClient {
         }
         long timeoutMillis = request.deadlineMillis() - scheduler.nowMillis() + GRACE_MILLIS;
         return endpoint.send(address.get(), new RpcRequest.Execute(request), timeoutMillis)
-                .map(response -> ((RpcResponse.Executed) response).response())
+                .map(RpcResponse.Executed::response)
                 .recover(cause -> Future.failedFuture(
                         cause instanceof RpcException.NotSent notSent
                                 ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.isBackpressure())
@@ -80,6 +80,6 @@ final class RpcWorkerClient implements WorkerClient {
                 .newestMapAddress()
                 .map(address -> endpoint.send(address, new RpcRequest.GetMap(), mapTimeoutMillis))
                 .orElseGet(() -> Future.failedFuture("no live node has a cluster map"))
-                .map(response -> ((RpcResponse.NewestMap) response).map().orElseThrow());
+                .map(response -> response.map().orElseThrow());
     }
 }

@@ -26,7 +26,7 @@ final class NodeRpcHandlerTest {
     private final MessageBatch.Sender sender = new MessageBatch.Sender(
             "sender", new MessageBatch.SenderState(Optional.of(MembershipSamples.lineage(1, 2, 3)), 0));
 
-    private Future<RpcResponse> ask(RpcRequest request) {
+    private Future<RpcResponse> ask(RpcRequest<?> request) {
         return handler.handle(sender, request);
     }
 
@@ -44,7 +44,7 @@ final class NodeRpcHandlerTest {
 
     @Test
     void returnsTheRecordedLineage() {
-        RpcRequest getLineage = new RpcRequest.GetLineage(MembershipSamples.identity(1));
+        RpcRequest<?> getLineage = new RpcRequest.GetLineage(MembershipSamples.identity(1));
         assertEquals(new RpcResponse.Lineage(Optional.empty()), ask(getLineage).result());
         handler.onResponseBatch(sender);
         assertEquals(

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /** Answers listing and storage requests from a map of rows, and records all requests. */
 final class StubLane implements RpcHandler {
-    final List<RpcRequest> requests = new ArrayList<>();
+    final List<RpcRequest<?>> requests = new ArrayList<>();
     final Set<Integer> verified = new HashSet<>();
     final Map<Bytes, Row> stored = new TreeMap<>();
     int ignoredRequests;
@@ -32,7 +32,7 @@ final class StubLane implements RpcHandler {
     }
 
     @Override
-    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+    public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
         requests.add(request);
         if (requests.size() <= ignoredRequests) {
             return Promise.<RpcResponse>promise().future();

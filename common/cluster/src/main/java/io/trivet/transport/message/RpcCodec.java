@@ -79,7 +79,7 @@ public final class RpcCodec {
 
     // ---------------------------------------------------------------- requests
 
-    public static void writeRequest(ByteWriter out, RpcRequest request) {
+    public static void writeRequest(ByteWriter out, RpcRequest<?> request) {
         if (request instanceof RpcRequest.ToReplica toReplica) {
             out.writeByte(TO_REPLICA);
             ReplicaMessageCodec.writeRequest(out, toReplica.request());
@@ -141,7 +141,7 @@ public final class RpcCodec {
         }
     }
 
-    public static RpcRequest readRequest(ByteReader in) {
+    public static RpcRequest<?> readRequest(ByteReader in) {
         return switch (in.readByte()) {
             case TO_REPLICA -> new RpcRequest.ToReplica(ReplicaMessageCodec.readRequest(in));
             case EXECUTE -> new RpcRequest.Execute(OperationCodec.readRequest(in));

@@ -13,35 +13,30 @@ import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.watch.ChangePoll;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A request from one RPC endpoint to another. */
-public sealed interface RpcRequest {
+/**
+ * A request from one RPC endpoint to another.
+ *
+ * @param <R> the type of its response
+ */
+public sealed interface RpcRequest<R extends RpcResponse> {
     /** The estimated heap size of a request in progress, without keys and values. */
     int OVERHEAD_BYTES = 400;
 
-    /** Each type of request needs an entry, except {@link ToReplica}, which has a stricter check. */
-    Map<Class<? extends RpcRequest>, Class<? extends RpcResponse>> RESPONSE_TYPES = Map.ofEntries(
-            Map.entry(Execute.class, RpcResponse.Executed.class),
-            Map.entry(GetMap.class, RpcResponse.NewestMap.class),
-            Map.entry(GetLineage.class, RpcResponse.Lineage.class),
-            Map.entry(DeclareLost.class, RpcResponse.Ok.class),
-            Map.entry(TakeLeadership.class, RpcResponse.Ok.class),
-            Map.entry(TransferLeadership.class, RpcResponse.Ok.class),
-            Map.entry(ListKeys.class, RpcResponse.KeyPage.class),
-            Map.entry(Mark.class, RpcResponse.Marked.class),
-            Map.entry(GetStoredRow.class, RpcResponse.StoredRow.class),
-            Map.entry(ListStoredKeys.class, RpcResponse.KeyPage.class),
-            Map.entry(PollChanges.class, RpcResponse.PolledChanges.class),
-            Map.entry(Backup.class, RpcResponse.BackupPart.class),
-            Map.entry(Link.class, RpcResponse.LinkPage.class),
-            Map.entry(RunCommand.class, RpcResponse.CommandResult.class),
-            Map.entry(GetFacts.class, RpcResponse.Facts.class),
-            Map.entry(GetInventory.class, RpcResponse.Inventory.class),
-            Map.entry(GetClock.class, RpcResponse.Clock.class),
-            Map.entry(Ping.class, RpcResponse.Ok.class));
+    /** The {@code R} that each type of request declares. */
+    Map<Class<?>, Type> RESPONSE_TYPES = Stream.of(RpcRequest.class.getPermittedSubclasses())
+            .collect(Collectors.toUnmodifiableMap(request -> request, RpcRequest::responseTypeOf));
+
+    private static Type responseTypeOf(Class<?> request) {
+        return ((ParameterizedType) request.getGenericInterfaces()[0]).getActualTypeArguments()[0];
+    }
 
     /** Whether the response matches this request. Other responses are dropped. */
     default boolean isAnsweredBy(RpcResponse response) {
@@ -72,7 +67,7 @@ public sealed interface RpcRequest {
     }
 
     /** A leader's request to a replica. It has no deadline: the replica responds whenever it can. */
-    record ToReplica(ReplicaRequest request) implements RpcRequest {
+    record ToReplica(ReplicaRequest request) implements RpcRequest<RpcResponse.FromReplica> {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
             return response instanceof RpcResponse.FromReplica fromReplica && matchesRequest(fromReplica.response());
@@ -115,7 +110,7 @@ public sealed interface RpcRequest {
     }
 
     /** A client operation that a gateway sends to a worker. Its deadline always refers to the local clock. */
-    record Execute(OperationRequest request) implements RpcRequest {
+    record Execute(OperationRequest request) implements RpcRequest<RpcResponse.Executed> {
         @Override
         public long heapBytes() {
             Operation operation = request.operation();
@@ -131,40 +126,40 @@ public sealed interface RpcRequest {
     }
 
     /** Asks for the newest chosen cluster map that the receiver knows. */
-    record GetMap() implements RpcRequest {}
+    record GetMap() implements RpcRequest<RpcResponse.NewestMap> {}
 
     /** Asks for the newest lineage that the receiver has seen of the database with this identity. */
-    record GetLineage(UUID identity) implements RpcRequest {}
+    record GetLineage(UUID identity) implements RpcRequest<RpcResponse.Lineage> {}
 
     /**
      * Reports that an operator has declared these workers lost. The receiver's lineage check stops waiting for them.
      */
-    record DeclareLost(UUID cluster, List<UUID> workers) implements RpcRequest {}
+    record DeclareLost(UUID cluster, List<UUID> workers) implements RpcRequest<RpcResponse.Ok> {}
 
     /** Asks the receiver to lead a partition whose leader has stepped down for it. */
-    record TakeLeadership(int partition) implements RpcRequest {}
+    record TakeLeadership(int partition) implements RpcRequest<RpcResponse.Ok> {}
 
     /** Asks the leader to hand a partition to another worker, without leaving any operation's outcome unknown. */
-    record TransferLeadership(int partition, int targetWorker) implements RpcRequest {}
+    record TransferLeadership(int partition, int targetWorker) implements RpcRequest<RpcResponse.Ok> {}
 
     /** Asks for a page of keys, in key order. Only leaders that have verified their stored rows can answer. */
-    record ListKeys(LaneQuery query) implements RpcRequest {}
+    record ListKeys(LaneQuery query) implements RpcRequest<RpcResponse.KeyPage> {}
 
-    record Mark(SnapshotMark mark) implements RpcRequest {}
+    record Mark(SnapshotMark mark) implements RpcRequest<RpcResponse.Marked> {}
 
     /** Asks for the row that the receiver stores for a key. The row may not be the chosen one. */
-    record GetStoredRow(int partition, Bytes key) implements RpcRequest {}
+    record GetStoredRow(int partition, Bytes key) implements RpcRequest<RpcResponse.StoredRow> {}
 
     /** Asks for a page of the keys that a lane stores, in key order. The rows may not be the chosen ones. */
-    record ListStoredKeys(Bytes after, int limit, boolean includeValues) implements RpcRequest {}
+    record ListStoredKeys(Bytes after, int limit, boolean includeValues) implements RpcRequest<RpcResponse.KeyPage> {}
 
     /**
      * Asks for changes in the partitions that a lane leads. The lane waits for a change or until the poll times out.
      */
-    record PollChanges(ChangePoll poll) implements RpcRequest {}
+    record PollChanges(ChangePoll poll) implements RpcRequest<RpcResponse.PolledChanges> {}
 
     /** A step of a backup or a restore, for the leader of one partition. */
-    record Backup(BackupRequest request) implements RpcRequest {
+    record Backup(BackupRequest request) implements RpcRequest<RpcResponse.BackupPart> {
         /** Each step can be repeated, so a lane without memory for the response may reject it. */
         @Override
         public boolean isRead() {
@@ -173,7 +168,7 @@ public sealed interface RpcRequest {
     }
 
     /** A request of a link between sites, for the leader of one partition. */
-    record Link(LinkRequest request) implements RpcRequest {
+    record Link(LinkRequest request) implements RpcRequest<RpcResponse.LinkPage> {
         @Override
         public boolean isRead() {
             return request instanceof LinkRequest.Read;
@@ -181,14 +176,14 @@ public sealed interface RpcRequest {
     }
 
     /** Sends an admin command to the active controller. */
-    record RunCommand(AdminCommand command) implements RpcRequest {}
+    record RunCommand(AdminCommand command) implements RpcRequest<RpcResponse.CommandResult> {}
 
     /** Asks for the receiver's part of a diagnosis. The receiver needs up to a second to measure it. */
-    record GetFacts() implements RpcRequest {}
+    record GetFacts() implements RpcRequest<RpcResponse.Facts> {}
 
-    record GetInventory() implements RpcRequest {}
+    record GetInventory() implements RpcRequest<RpcResponse.Inventory> {}
 
-    record GetClock() implements RpcRequest {}
+    record GetClock() implements RpcRequest<RpcResponse.Clock> {}
 
-    record Ping() implements RpcRequest {}
+    record Ping() implements RpcRequest<RpcResponse.Ok> {}
 }

@@ -27,7 +27,7 @@ public record MessageBatch(Sender from, long sentAtMillis, List<Message> message
     }
 
     /** @param remainingMillis the time left when the request was sent; ignored for requests that do not expire */
-    public record RequestMessage(long correlationId, long remainingMillis, RpcRequest request) implements Message {}
+    public record RequestMessage(long correlationId, long remainingMillis, RpcRequest<?> request) implements Message {}
 
     public record ResponseMessage(long correlationId, RpcResponse response) implements Message {}
 

@@ -52,7 +52,7 @@ final class MessageBatchCodec {
         if (isResponse) {
             return new ResponseMessage(correlationId, RpcCodec.readResponse(in));
         }
-        RpcRequest request = RpcCodec.readRequest(in);
+        RpcRequest<?> request = RpcCodec.readRequest(in);
         return new RequestMessage(correlationId, request.expires() ? in.readVarint(Integer.MAX_VALUE) : 0, request);
     }
 

@@ -31,10 +31,12 @@ final class PendingRequests {
         this.guarded = guarded;
     }
 
-    Future<RpcResponse> add(Entry pending) {
+    /** {@code R} is the request's type of response. The cast is safe, because {@link #complete} drops other types. */
+    @SuppressWarnings("unchecked")
+    <R extends RpcResponse> Future<R> add(Entry pending) {
         byCorrelationId.put(pending.correlationId(), pending);
         checkLater();
-        return pending.promise().future();
+        return (Future<R>) pending.promise().future();
     }
 
     int size() {
@@ -98,12 +100,12 @@ final class PendingRequests {
     static final class Entry {
         private final long correlationId;
         private final RpcChannel channel;
-        private final RpcRequest request;
+        private final RpcRequest<?> request;
         private final long deadlineMillis;
         private final Promise<RpcResponse> promise = Promise.promise();
         private int bytes;
 
-        Entry(long correlationId, RpcChannel channel, RpcRequest request, long deadlineMillis) {
+        Entry(long correlationId, RpcChannel channel, RpcRequest<?> request, long deadlineMillis) {
             this.correlationId = correlationId;
             this.channel = channel;
             this.request = request;
@@ -118,7 +120,7 @@ final class PendingRequests {
             return channel;
         }
 
-        RpcRequest request() {
+        RpcRequest<?> request() {
             return request;
         }
 

@@ -50,7 +50,7 @@ final class RequestDispatcher {
     /**
      * Tiny requests from a leader are admitted even if the budget is full. Otherwise a busy replica would look dead.
      */
-    private boolean tryReserve(RpcRequest request, long bytes) {
+    private boolean tryReserve(RpcRequest<?> request, long bytes) {
         boolean fromLeader = request instanceof RpcRequest.ToReplica;
         if (fromLeader && bytes <= SendQueue.TINY_BYTES) {
             endpoint.memory().reserve(bytes);
@@ -60,7 +60,7 @@ final class RequestDispatcher {
         return endpoint.memory().tryReserve(bytes, bytes > SendQueue.TINY_BYTES ? priorityIfLarge : Priority.SMALL);
     }
 
-    private RpcRequest withLocalDeadline(RpcRequest request, long remainingMillis) {
+    private RpcRequest<?> withLocalDeadline(RpcRequest<?> request, long remainingMillis) {
         if (!(request instanceof RpcRequest.Execute execute)) {
             return request;
         }
@@ -75,7 +75,7 @@ final class RequestDispatcher {
                 sent.mapVersion()));
     }
 
-    private Future<RpcResponse> callHandler(MessageBatch.Sender from, RpcRequest request) {
+    private Future<RpcResponse> callHandler(MessageBatch.Sender from, RpcRequest<?> request) {
         try {
             return handler.handle(from, request);
         } catch (RuntimeException bug) {

@@ -75,7 +75,7 @@ public final class RpcEndpoint {
      * <p>A request counts against the limits of its address only while it is pending. So give requests with rows a
      * timeout of several seconds. Otherwise too much data piles up for a frozen node.
      */
-    public Future<RpcResponse> send(String address, RpcRequest request, long timeoutMillis) {
+    public <R extends RpcResponse> Future<R> send(String address, RpcRequest<R> request, long timeoutMillis) {
         metrics.add(Count.REQUESTS_STARTED);
         long now = scheduler.nowMillis();
         long remainingMillis = request instanceof RpcRequest.Execute execute
@@ -103,7 +103,7 @@ public final class RpcEndpoint {
         return ++lastId;
     }
 
-    private Optional<String> findRejection(Optional<RpcChannel> channel, RpcRequest request, long remainingMillis) {
+    private Optional<String> findRejection(Optional<RpcChannel> channel, RpcRequest<?> request, long remainingMillis) {
         if (remainingMillis <= 0) {
             return Optional.of("the deadline has passed");
         }
@@ -121,7 +121,7 @@ public final class RpcEndpoint {
         return full ? Optional.of("the receiver has too many unanswered requests") : Optional.empty();
     }
 
-    private static boolean carriesRows(RpcRequest request) {
+    private static boolean carriesRows(RpcRequest<?> request) {
         return request instanceof RpcRequest.ToReplica toReplica
                 && toReplica.request() instanceof ReplicaRequest.Accept;
     }

@@ -11,7 +11,7 @@ public interface RpcHandler {
      * A failed future reaches the caller as {@link RpcResponse.Failed}. The exception is {@link RpcRequest.ToReplica},
      * which gets no response if it fails.
      */
-    Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request);
+    Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request);
 
     /** Called when a batch with responses arrives from another node, before any of them is delivered. */
     default void onResponseBatch(MessageBatch.Sender from) {}

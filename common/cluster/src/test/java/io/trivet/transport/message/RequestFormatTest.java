@@ -51,10 +51,10 @@ import org.junit.jupiter.api.Test;
 
 /** Checks a sample of every kind of request between nodes. */
 final class RequestFormatTest {
-    private static final SampleFormat<RpcRequest> FORMAT =
+    private static final SampleFormat<RpcRequest<?>> FORMAT =
             SampleFormat.ofFields(RpcCodec::writeRequest, RpcCodec::readRequest);
 
-    private static final RpcRequest SET_USERS = new RpcRequest.RunCommand(new AdminCommand.SetUsers(40, KEY));
+    private static final RpcRequest<?> SET_USERS = new RpcRequest.RunCommand(new AdminCommand.SetUsers(40, KEY));
 
     private static final LaneQuery SPAN = new LaneQuery(
             List.of(5, 200),
@@ -101,7 +101,7 @@ final class RequestFormatTest {
         second.verify();
     }
 
-    private static RpcRequest mark(SnapshotMark.Step step) {
+    private static RpcRequest<?> mark(SnapshotMark.Step step) {
         return new RpcRequest.Mark(new SnapshotMark(SPAN, step));
     }
 
@@ -208,7 +208,7 @@ final class RequestFormatTest {
                 new RpcRequest.Link(new LinkRequest.Acknowledge(5, -1, EU, new PartitionSharing.Receipt(BALLOT, 12))));
     }
 
-    private void add(String name, RpcRequest request) {
+    private void add(String name, RpcRequest<?> request) {
         file.add(FORMAT, name, request);
     }
 
@@ -228,7 +228,7 @@ final class RequestFormatTest {
         add("execute." + name, execute(action, Precondition.NONE, false));
     }
 
-    private static RpcRequest execute(Action action, Precondition condition, boolean failover) {
+    private static RpcRequest<?> execute(Action action, Precondition condition, boolean failover) {
         Operation operation = new Operation(OPERATION, KEY, action, condition, 14, 15, OLDER_OPERATION);
         return new RpcRequest.Execute(new OperationRequest(5, operation, !failover, failover, 0, 40));
     }

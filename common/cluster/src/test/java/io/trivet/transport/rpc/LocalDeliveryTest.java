@@ -22,7 +22,7 @@ class LocalDeliveryTest {
 
     @Test
     void passesObjectsWithoutEncoding() {
-        RpcRequest request = RpcFixtures.accept(10);
+        RpcRequest<?> request = RpcFixtures.accept(10);
         Future<RpcResponse> result = caller.send(EventBusAddresses.local("lane0"), request);
         network.advance(1);
         RpcResponse response = RpcFixtures.responseTo(request);

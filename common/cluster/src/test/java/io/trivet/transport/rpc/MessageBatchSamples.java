@@ -50,7 +50,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
         super(seed);
     }
 
-    List<Supplier<? extends RpcRequest>> rpcRequests() {
+    List<Supplier<? extends RpcRequest<?>>> rpcRequests() {
         return List.of(
                 () -> new RpcRequest.ToReplica(oneOf(replicaRequests())),
                 () -> new RpcRequest.Execute(operationRequest()),
@@ -225,7 +225,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
 
     private ListedKey listedKey() {
         Optional<Bytes> value = optional(this::bytes);
-KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
+        KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
         return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), value, clock);
     }
 
@@ -241,7 +241,7 @@ KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
         if (random.nextBoolean()) {
             return new MessageBatch.ResponseMessage(correlationId, oneOf(rpcResponses()));
         }
-        RpcRequest request = oneOf(rpcRequests());
+        RpcRequest<?> request = oneOf(rpcRequests());
         return new MessageBatch.RequestMessage(correlationId, request.expires() ? natural() : 0, request);
     }
 

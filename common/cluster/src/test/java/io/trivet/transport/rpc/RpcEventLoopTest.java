@@ -63,7 +63,7 @@ class RpcEventLoopTest {
             return Future.succeededFuture();
         }
 
-        private Future<RpcResponse> answer(MessageBatch.Sender from, RpcRequest request) {
+        private Future<RpcResponse> answer(MessageBatch.Sender from, RpcRequest<?> request) {
             assertSame(context, Vertx.currentContext());
             return RpcFixtures.respondAtOnce(from, request);
         }

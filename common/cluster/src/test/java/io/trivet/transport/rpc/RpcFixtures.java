@@ -28,11 +28,11 @@ final class RpcFixtures {
     private RpcFixtures() {}
 
     /** The response is derived from the request, so that tests can detect a mix-up. */
-    static Future<RpcResponse> respondAtOnce(MessageBatch.Sender from, RpcRequest request) {
+    static Future<RpcResponse> respondAtOnce(MessageBatch.Sender from, RpcRequest<?> request) {
         return Future.succeededFuture(responseTo(request));
     }
 
-    static RpcResponse responseTo(RpcRequest request) {
+    static RpcResponse responseTo(RpcRequest<?> request) {
         if (request instanceof RpcRequest.GetStoredRow stored) {
             return new RpcResponse.StoredRow(Optional.of(row(stored.key().length(), stored.key())));
         }
@@ -50,15 +50,15 @@ final class RpcFixtures {
         return new RpcResponse.Ok();
     }
 
-    static Future<RpcResponse> neverRespond(MessageBatch.Sender from, RpcRequest request) {
+    static Future<RpcResponse> neverRespond(MessageBatch.Sender from, RpcRequest<?> request) {
         return Promise.<RpcResponse>promise().future();
     }
 
-    static Future<RpcResponse> alwaysFail(MessageBatch.Sender from, RpcRequest request) {
+    static Future<RpcResponse> alwaysFail(MessageBatch.Sender from, RpcRequest<?> request) {
         return Future.failedFuture("the store is unavailable");
     }
 
-    static RpcRequest stored(String key) {
+    static RpcRequest<?> stored(String key) {
         return new RpcRequest.GetStoredRow(0, Bytes.utf8(key));
     }
 
@@ -66,12 +66,12 @@ final class RpcFixtures {
         return responseTo(stored(key));
     }
 
-    static RpcRequest confirm() {
+    static RpcRequest<?> confirm() {
         return new RpcRequest.ToReplica(
                 new ReplicaRequest.Confirm(List.of(new ReplicaRequest.PartitionBallot(0, Ballot.of(1, 1, 1)))));
     }
 
-    static RpcRequest accept(int bytes) {
+    static RpcRequest<?> accept(int bytes) {
         Row row = row(1, Bytes.of(new byte[bytes]));
         return new RpcRequest.ToReplica(
                 new ReplicaRequest.Accept(0, Ballot.of(1, 1, 1), List.of(new Row.Entry(Bytes.utf8("key"), row))));
@@ -95,13 +95,13 @@ final class RpcFixtures {
 
     /** Records all requests and lets the test complete their responses. */
     static final class ManualHandler implements RpcHandler {
-        final List<RpcRequest> requests = new ArrayList<>();
+        final List<RpcRequest<?>> requests = new ArrayList<>();
         final List<MessageBatch.Sender> senders = new ArrayList<>();
         final List<MessageBatch.Sender> responders = new ArrayList<>();
         final List<Promise<RpcResponse>> responses = new ArrayList<>();
 
         @Override
-        public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest request) {
+        public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
             requests.add(request);
             senders.add(from);
             responses.add(Promise.promise());

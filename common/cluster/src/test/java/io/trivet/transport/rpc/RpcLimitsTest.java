@@ -169,7 +169,7 @@ class RpcLimitsTest {
         assertEquals(3, handler.requests.size());
     }
 
-    private List<Future<RpcResponse>> send(int times, RpcTestEndpoint other, RpcRequest request) {
+    private List<Future<RpcResponse>> send(int times, RpcTestEndpoint other, RpcRequest<?> request) {
         List<Future<RpcResponse>> responses = new ArrayList<>();
         for (int i = 0; i < times; i++) {
             responses.add(caller.send(other, request));

@@ -82,7 +82,7 @@ class RpcRandomTrafficTest {
         return endpoints;
     }
 
-    private static Future<RpcResponse> respondLater(RpcTestNetwork network, Random random, RpcRequest request) {
+    private static Future<RpcResponse> respondLater(RpcTestNetwork network, Random random, RpcRequest<?> request) {
         Promise<RpcResponse> response = Promise.promise();
         network.time.schedule(random.nextInt(5), () -> response.complete(RpcFixtures.responseTo(request)));
         return response.future();

@@ -42,12 +42,12 @@ final class RpcTestEndpoint {
         return node.address(name);
     }
 
-    Future<RpcResponse> send(RpcTestEndpoint other, RpcRequest request) {
-        return endpoint.send(other.address(), request, TIMEOUT_MILLIS);
+    Future<RpcResponse> send(RpcTestEndpoint other, RpcRequest<?> request) {
+        return send(other.address(), request);
     }
 
-    Future<RpcResponse> send(String address, RpcRequest request) {
-        return endpoint.send(address, request, TIMEOUT_MILLIS);
+    Future<RpcResponse> send(String address, RpcRequest<?> request) {
+        return endpoint.send(address, request, TIMEOUT_MILLIS).map(response -> response);
     }
 
     long count(Count count) {

@@ -27,7 +27,7 @@ final class TransportFormatTest {
         SampleFile file = new SampleFile(1, "batches");
         MessageBatch.Sender sender =
                 new MessageBatch.Sender(NODE + "main", new MessageBatch.SenderState(Optional.of(LINEAGE), 40));
-        RpcRequest expiring = new RpcRequest.RunCommand(new AdminCommand.Rebalance());
+        RpcRequest<?> expiring = new RpcRequest.RunCommand(new AdminCommand.Rebalance());
         file.add(
                 SampleFormat.ofArrays(
                         batch -> MessageBatchCodecTest.encode(batch).getBytes(), MessageBatchCodec::decode),
