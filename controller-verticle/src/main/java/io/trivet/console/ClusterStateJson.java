@@ -7,7 +7,6 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.http.backend.NodeStatus.Stats;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -72,11 +71,13 @@ final class ClusterStateJson {
         return json;
     }
 
+    /** The page learns about a failed database from the field {@code database}. */
     private static String stage(NodeStatus node) {
-        if (node.node().number().isEmpty()) {
-            return "starting";
-        }
-        return node.stats().database().equals(Stats.LEAVING) ? "stopping" : "serving";
+        return switch (node.stage()) {
+            case STARTING -> "starting";
+            case SERVING, DATABASE_FAILED -> "serving";
+            case STOPPING -> "stopping";
+        };
     }
 
     private static String membership(WorkerInfo worker) {

@@ -4,6 +4,7 @@ import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.backend.NodeStatus.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +57,11 @@ final class EventDetector {
         NodeStatus earlier = before.nodes().get(name);
         if (earlier == null) {
             add(Kind.INFO, name, name + " has joined the cluster.");
-        } else if (hasFallenSilent(earlier, node) && isLeaving(node)) {
+        } else if (hasFallenSilent(earlier, node) && node.isLeaving()) {
             add(Kind.INFO, name, name + " has shut down.");
         } else if (hasFallenSilent(earlier, node) && node.role() == Role.CONTROLLER) {
             add(Kind.FAILURE, name, name + " stopped answering; reads and writes do not need it.");
-        } else if (isLeaving(node) && !isLeaving(earlier)) {
+        } else if (node.isLeaving() && !earlier.isLeaving()) {
             add(Kind.INFO, name, name + " is shutting down.");
         }
     }
@@ -69,37 +70,22 @@ final class EventDetector {
         return earlier.health() == NodeHealth.UP && later.health() != NodeHealth.UP;
     }
 
-    static boolean isLeaving(NodeStatus node) {
-        return node.stats().database().equals(NodeStatus.Stats.LEAVING);
-    }
-
     private void checkDatabase(NodeStatus node, Map<String, Long> failedDatabases) {
         String name = node.node().name();
         NodeStatus earlier = before.nodes().getOrDefault(name, node);
-        if (isRunningWorker(node) && !isHealthy(node)) {
-            failedDatabases.putIfAbsent(name, now.at() + (isHealthy(earlier) ? 0 : DATABASE_START_MILLIS));
+        if (node.isLiveWorkerIn(Stage.DATABASE_FAILED)) {
+            long graceMillis = earlier.isLiveWorkerIn(Stage.SERVING) ? 0 : DATABASE_START_MILLIS;
+            failedDatabases.putIfAbsent(name, now.at() + graceMillis);
             if (failedDatabases.get(name) <= now.at()) {
                 failedDatabases.put(name, REPORTED);
                 add(Kind.FAILURE, name, "The database of " + name + " does not answer. Its partitions fail over.");
             }
-        } else if (isHealthy(node) && REPORTED.equals(failedDatabases.remove(name))) {
+        } else if (node.isLiveWorkerIn(Stage.SERVING) && REPORTED.equals(failedDatabases.remove(name))) {
             add(Kind.RECOVERY, name, "The database of " + name + " answers again.");
         } else if (!REPORTED.equals(failedDatabases.get(name))) {
             // The next process of this worker gets the full time to start.
             failedDatabases.remove(name);
         }
-    }
-
-    /** Excludes workers that are shutting down, and starting workers, which report no number yet. */
-    private static boolean isRunningWorker(NodeStatus node) {
-        return node.role() == Role.WORKER
-                && node.health() == NodeHealth.UP
-                && node.node().number().isPresent()
-                && !isLeaving(node);
-    }
-
-    private static boolean isHealthy(NodeStatus node) {
-        return isRunningWorker(node) && node.stats().database().equals(NodeStatus.Stats.OK);
     }
 
     private void checkDraining() {

@@ -70,7 +70,7 @@ final class EventLog {
         boolean healthy = wasAvailable;
         for (NodeStatus node : cluster.nodes()) {
             outline.add(List.of(node.node(), node.stats().leaderCount()));
-            healthy &= node.health() == NodeHealth.UP && node.stats().database().equals(NodeStatus.Stats.OK);
+            healthy &= node.health() == NodeHealth.UP && node.reportsNoProblem();
         }
         if (!healthy || !outline.equals(lastOutline)) {
             lastOutline = outline;
@@ -127,7 +127,7 @@ final class EventLog {
         long since = snapshot.at() - Math.max(0, node.heartbeatAgeMillis());
         silentSince.put(name, since);
         awaitingLeadership.remove(name);
-        if (node.role() == Role.WORKER && node.node().number().isPresent() && !EventDetector.isLeaving(node)) {
+        if (node.role() == Role.WORKER && node.node().number().isPresent() && !node.isLeaving()) {
             failovers.put(
                     name,
                     new FailoverProgress(

@@ -52,7 +52,7 @@ record Examination(
             return Optional.of(facts.get(worker.node().name()).postgresError()).filter(error -> !error.isEmpty());
         }
         return Optional.of(worker.stats().database())
-                .filter(state -> !state.equals(NodeStatus.Stats.OK) && !state.equals(NodeStatus.Stats.LEAVING));
+                .filter(state -> !worker.reportsNoProblem() && !worker.isLeaving());
     }
 
     Stream<Reading> readings(String node, String gauge) {

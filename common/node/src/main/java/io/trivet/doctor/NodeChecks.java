@@ -29,7 +29,7 @@ record NodeChecks(Examination found) {
         for (NodeStatus node : found.nodes()) {
             if (!found.hasAnswered(node)) {
                 findings.add(silent(node));
-            } else if (node.stats().database().equals(NodeStatus.Stats.LEAVING)) {
+            } else if (node.isLeaving()) {
                 findings.add(new Finding(
                         WARNING,
                         node.node().name() + " is shutting down.",

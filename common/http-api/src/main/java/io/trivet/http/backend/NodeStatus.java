@@ -41,6 +41,36 @@ public record NodeStatus(
                         .toList());
     }
 
+    /** Whether the node has announced its shutdown. It may have stopped since. */
+    public boolean isLeaving() {
+        return stats.database.equals(Stats.LEAVING);
+    }
+
+    public boolean reportsNoProblem() {
+        return stats.database.equals(Stats.OK);
+    }
+
+    /** Returns the stage of a worker at its last heartbeat. */
+    public Stage stage() {
+        if (node.number.isEmpty()) {
+            return Stage.STARTING;
+        } else if (isLeaving()) {
+            return Stage.STOPPING;
+        }
+        return reportsNoProblem() ? Stage.SERVING : Stage.DATABASE_FAILED;
+    }
+
+    public boolean isLiveWorkerIn(Stage stage) {
+        return role == Role.WORKER && health == NodeHealth.UP && stage() == stage;
+    }
+
+    public enum Stage {
+        STARTING,
+        SERVING,
+        DATABASE_FAILED,
+        STOPPING
+    }
+
     public enum Role {
         CONTROLLER,
         WORKER

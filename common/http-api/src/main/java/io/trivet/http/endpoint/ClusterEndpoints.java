@@ -159,7 +159,7 @@ public final class ClusterEndpoints {
         if (status.runsController()) {
             json.put("controller", true);
         }
-        if (status.stats().database().equals(NodeStatus.Stats.LEAVING)) {
+        if (status.isLeaving()) {
             json.put("leaving", true);
         }
         if (!status.impairment().isEmpty()) {

@@ -29,9 +29,7 @@ final class ClusterSummary {
             counts.put(health.name().toLowerCase(Locale.ROOT), number);
         }
         long serving = workers(cluster).stream()
-                .filter(node ->
-                        node.health() == NodeHealth.UP && node.node().number().isPresent())
-                .filter(node -> node.stats().database().equals(NodeStatus.Stats.OK))
+                .filter(node -> node.isLiveWorkerIn(NodeStatus.Stage.SERVING))
                 .count();
         return counts.put("serving", serving);
     }

@@ -31,14 +31,13 @@ public final class JsonApiStatusEndpoints {
 
     public ApiResponse status() {
         NodeStatus self = cluster.self();
-        String database = self.stats().database();
         JsonObject json = new JsonObject()
                 .put("node_id", self.node().name())
                 .put("role", self.role().name().toLowerCase(Locale.ROOT))
                 .put("ready", telemetry.ready().isHealthy())
                 .put("keys", self.stats().keys())
                 .put("partitions_led", self.stats().leaderCount())
-                .put("store", database.equals(NodeStatus.Stats.OK) ? "well" : database)
+                .put("store", self.reportsNoProblem() ? "well" : self.stats().database())
                 .put("map_version", self.stats().mapVersion())
                 .put(
                         "rebalancing",
