@@ -4,7 +4,6 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.WatchEvent;
-import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.core.watch.WatchListener;
 import io.trivet.http.HttpApi;
@@ -13,6 +12,7 @@ import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestMemory;
+import io.trivet.http.service.RereadLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.LinkedHashSet;
@@ -45,19 +45,15 @@ final class QueryWatch {
     private final Caller caller;
     private final Runnable onClose;
     private final long createdAt;
-    private final WatchHub.Subscription keyChanges;
+    private final RereadLoop loop;
     private final Set<Waiter> waiters = new LinkedHashSet<>();
-    private Optional<WatchHub.Subscription> sessionEnds = Optional.empty();
     private Optional<Long> index = Optional.empty();
     private Optional<ConsulQuery.Result> kept = Optional.empty();
     private Set<Bytes> holders = Set.of();
     private RequestMemory.Ticket keptMemory;
     private Scheduler.Cancellable linger = () -> {};
-    private Scheduler.Cancellable due = () -> {};
     private long startedReads;
-    private boolean needsRead = true;
-    private boolean isBusy;
-    private boolean isClosed;
+    private boolean watchesSessions;
 
     QueryWatch(HttpApi.Services services, ConsulQuery query, Caller first, Runnable onClose) {
         this.services = services;
@@ -67,9 +63,10 @@ final class QueryWatch {
         this.caller = first.detached(); // The reads go on if this client leaves, or loses its permission.
         this.onClose = onClose;
         this.keptMemory = services.memory().newTicket();
-        this.keyChanges =
-                watch(query.key(), change -> query.isPrefix() || change.key().equals(query.key()));
-        keyChanges.whenCovered(query.key()).onSuccess(covered -> requestRead());
+        this.loop = new RereadLoop(scheduler, () -> !waiters.isEmpty(), this::read);
+        watch(query.key(), change -> query.isPrefix() || change.key().equals(query.key()))
+                .whenCovered(query.key())
+                .onSuccess(covered -> loop.requestRead());
     }
 
     private final class Waiter {
@@ -90,13 +87,15 @@ final class QueryWatch {
             }
             long next = query.indexFor(clientIndex, index.get());
             if (startedReads == earlierReads) {
-                needsRead |= isTimedOut || next != clientIndex;
                 first = index.filter(same -> next == clientIndex);
+                if (isTimedOut || next != clientIndex) {
+                    loop.requestRead();
+                }
                 return;
             }
             first = first.or(() -> index);
             if (isTimedOut || next > clientIndex || !first.equals(index)) {
-                kept.ifPresentOrElse(answer::tryComplete, () -> needsRead = true);
+                kept.ifPresentOrElse(answer::tryComplete, loop::requestRead);
             }
         }
     }
@@ -108,7 +107,6 @@ final class QueryWatch {
         Scheduler.Cancellable timeout = scheduler.schedule(waitMillis, () -> {
             waiter.isTimedOut = true;
             waiter.check();
-            readIfNeeded();
         });
         Future<ConsulQuery.Result> answer = waiter.answer.future().andThen(done -> {
             timeout.cancel();
@@ -120,7 +118,7 @@ final class QueryWatch {
         });
         request.disconnected().orElseThrow().onSuccess(gone -> waiter.answer.tryFail(CLIENT_LEFT));
         waiter.check();
-        readIfNeeded();
+        loop.readIfNeeded();
         return answer;
     }
 
@@ -131,12 +129,10 @@ final class QueryWatch {
             } else if (event instanceof WatchEvent.Changed changed
                     ? changed.changes().stream().anyMatch(matters)
                     : event instanceof WatchEvent.Ready || event.mayChange(prefix)) {
-                requestRead();
+                loop.requestRead();
             }
         };
-        return services.watches()
-                .watchers()
-                .watch(new WatchFilter(prefix, false, false), Optional.empty(), listener)
+        return loop.watch(services.watches(), prefix, listener)
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.UNAVAILABLE, "This node is stopping, or at MAX_WATCHERS. Use another node."));
     }
@@ -147,40 +143,27 @@ final class QueryWatch {
                 && (index.isEmpty() || holders.contains(change.key()));
     }
 
-    private void requestRead() {
-        needsRead = true;
-        readIfNeeded();
-    }
-
-    private void readIfNeeded() {
-        if (!needsRead || isBusy || waiters.isEmpty()) {
-            return;
-        }
-        needsRead = false;
-        isBusy = true;
+    private Future<Void> read() {
         startedReads++;
         index = Optional.empty();
         dropResult();
         long millis = services.keys().settings().timeouts().requestMillis();
-        services.keys()
+        return services.keys()
                 .calls()
                 .readForLongPoll(caller, millis, () -> new QueryReader(services, query, caller, millis).read())
                 .map(this::onResult)
                 .onFailure(this::onFailure)
-                .eventually(() -> scheduler.delay(PAUSE_MILLIS))
-                .onComplete(paused -> {
-                    isBusy = false;
-                    readIfNeeded();
-                });
+                .eventually(() -> scheduler.delay(PAUSE_MILLIS));
     }
 
     private Void onResult(ConsulQuery.Result result) {
-        if (isClosed) {
+        if (loop.isClosed()) {
             return null;
         } else if (result.next().isPresent()) {
             throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.", "Read fewer keys, or leave out 'index'.");
-        } else if (sessionEnds.isEmpty() && !result.holders().isEmpty()) {
-            sessionEnds = Optional.of(watch(ConsulSession.PREFIX, this::mayEndHolder));
+        } else if (!watchesSessions && !result.holders().isEmpty()) {
+            watch(ConsulSession.PREFIX, this::mayEndHolder);
+            watchesSessions = true;
         }
         index = Optional.of(result.index());
         holders = result.holders();
@@ -191,15 +174,14 @@ final class QueryWatch {
         if (services.memory().bytes() > MAX_KEPT_BYTES) {
             dropResult();
         }
-        due.cancel();
         long millis = Math.min(result.changesAt() - services.keys().wallClock(), Integer.MAX_VALUE);
-        due = scheduler.schedule(Math.max(PAUSE_MILLIS, millis), this::requestRead);
+        loop.requestReadIn(Math.max(PAUSE_MILLIS, millis));
         return null;
     }
 
     /** One change can wake more queries than the queues admit. They try again until their wait ends. */
     private void onFailure(Throwable cause) {
-        needsRead = true;
+        loop.requestRead();
         for (Waiter waiter : List.copyOf(waiters)) {
             if (waiter.isTimedOut || !ProblemException.hasType(cause, ProblemType.OVERLOADED)) {
                 waiter.answer.tryFail(cause);
@@ -213,12 +195,9 @@ final class QueryWatch {
     }
 
     private void close(ProblemException reason) {
-        if (!isClosed) {
-            isClosed = true;
+        if (!loop.isClosed()) {
+            loop.close();
             onClose.run();
-            keyChanges.cancel();
-            sessionEnds.ifPresent(WatchHub.Subscription::cancel);
-            due.cancel();
             dropResult();
             List.copyOf(waiters).forEach(waiter -> waiter.answer.tryFail(reason));
         }

@@ -48,7 +48,6 @@ import io.trivet.http.site.PlanEndpoints;
 import io.trivet.http.transaction.TransactionEndpoint;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -73,7 +72,6 @@ final class ApiRoutes {
     private static final int MAX_RECOVER_BYTES = 64 << 10;
     private static final String KEY = "/v1/kv/{key}";
 
-    private final Vertx vertx;
     private final Scheduler scheduler;
     private final Backend backend;
     private final WatchService watchService;
@@ -91,9 +89,8 @@ final class ApiRoutes {
     private final Authenticator authenticator;
     private final ApiRouter router;
 
-    ApiRoutes(ApiRouter router, Vertx vertx, HttpApi.Services services, HttpResources shared) {
+    ApiRoutes(ApiRouter router, HttpApi.Services services, HttpResources shared) {
         this.router = router;
-        this.vertx = vertx;
         this.scheduler = services.scheduler();
         this.backend = services.backend();
         this.watchService = services.watches();
@@ -130,7 +127,7 @@ final class ApiRoutes {
                 Disconnects.NOTICED_WHILE_WAITING,
                 GET,
                 KEY,
-                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, service, watchService, vertx),
+                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, service, watchService, scheduler),
                 "consistency",
                 "worker",
                 "versions",
@@ -188,7 +185,7 @@ final class ApiRoutes {
                 Disconnects.NOTICED_WHILE_WAITING,
                 GET,
                 lock,
-                new LongPollEndpoint(locks::show, LockParameters::key, service, watchService, vertx),
+                new LongPollEndpoint(locks::show, LockParameters::key, service, watchService, scheduler),
                 "prefix",
                 "timeout",
                 "wait");

@@ -70,7 +70,7 @@ public final class HttpApi {
         KeyValueService keys = new KeyValueService(checked, calls, settings);
         this.services =
                 new Services(keys, checked, watchService, shared.requestMemory, new JsonParserThread(vertx), scheduler);
-        new ApiRoutes(routes, vertx, services, shared).addAll(shared.openApi);
+        new ApiRoutes(routes, services, shared).addAll(shared.openApi);
     }
 
     private static Backend requiringMap(Backend backend) {

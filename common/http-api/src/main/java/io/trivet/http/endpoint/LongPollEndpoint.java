@@ -3,9 +3,9 @@ package io.trivet.http.endpoint;
 import static io.trivet.http.server.ProblemException.malformedParameter;
 import static io.trivet.http.server.Route.WAIT;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
-import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.ApiRequest;
@@ -17,10 +17,10 @@ import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.RereadLoop;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import java.time.Instant;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class LongPollEndpoint implements Endpoint {
     private final Function<ApiRequest, Bytes> keyOf;
     private final KeyValueService service;
     private final WatchService watchService;
-    private final Vertx vertx;
+    private final Scheduler scheduler;
 
     /**
      * @param read performs a normal read
@@ -48,12 +48,12 @@ public final class LongPollEndpoint implements Endpoint {
             Function<ApiRequest, Bytes> keyOf,
             KeyValueService service,
             WatchService watchService,
-            Vertx vertx) {
+            Scheduler scheduler) {
         this.service = service;
         this.keyOf = keyOf;
         this.read = read;
         this.watchService = watchService;
-        this.vertx = vertx;
+        this.scheduler = scheduler;
     }
 
     @Override
@@ -77,20 +77,17 @@ public final class LongPollEndpoint implements Endpoint {
         // Thousands of reads may wait together, so each may wait as long as the poll.
         long queueMillis = Math.max(millis, service.timeoutMillis(request));
         LongPoll poll = new LongPoll(
-                vertx,
+                scheduler,
                 () -> service.calls().readForLongPoll(caller, queueMillis, () -> read.serve(request.afterQueue(0))),
                 key,
                 service::wallClock,
                 absenceIsChange);
-        WatchHub.Subscription subscription = watchService
-                .watchers()
-                .watch(new WatchFilter(key, false, false), Optional.empty(), poll::onEvent)
-                .orElseThrow(WatchEndpoint::cannotWatch);
-        Future<ApiResponse> response = poll.respondWithin(millis).onComplete(answered -> subscription.cancel());
+        WatchHub.Subscription subscription =
+                poll.loop.watch(watchService, key, poll::onEvent).orElseThrow(WatchEndpoint::cannotWatch);
+        Future<ApiResponse> response = poll.respondWithin(millis);
         request.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
-        poll.readKey();
         // The key may change between the first read and the moment the subscription takes effect.
-        subscription.whenCovered(key).onSuccess(covered -> poll.readKey());
+        subscription.whenCovered(key).onSuccess(covered -> poll.loop.requestRead());
         return response;
     }
 
@@ -102,43 +99,43 @@ public final class LongPollEndpoint implements Endpoint {
         private static final int NOT_MODIFIED = 304;
         /** Avoids a busy loop if the leader has not deleted the key yet. */
         private static final long MIN_EXPIRY_DELAY_MILLIS = 200;
-        /** Vert.x timer ids start at 0. */
-        private static final long NO_TIMER = -1;
 
-        private final Vertx vertx;
-        private final Supplier<Future<ApiResponse>> read;
+        private final Scheduler scheduler;
+        private final RereadLoop loop;
         private final Bytes key;
         private final LongSupplier wallClock;
         private final boolean absenceIsChange;
         private final Promise<ApiResponse> response = Promise.promise();
         private Optional<AsyncResult<ApiResponse>> last = Optional.empty();
-        private boolean reading;
-        private boolean readAgain;
         private boolean timedOut;
-        private long expiryTimer = NO_TIMER;
 
         /**
          * @param absenceIsChange true if the client has seen a value, false if it waits for the key to be created
          */
         LongPoll(
-                Vertx vertx,
+                Scheduler scheduler,
                 Supplier<Future<ApiResponse>> read,
                 Bytes key,
                 LongSupplier wallClock,
                 boolean absenceIsChange) {
-            this.vertx = vertx;
-            this.read = read;
+            this.scheduler = scheduler;
+            this.loop = new RereadLoop(
+                    scheduler,
+                    () -> !response.future().isComplete(),
+                    () -> read.get().onComplete(this::onRead));
             this.key = key;
             this.wallClock = wallClock;
             this.absenceIsChange = absenceIsChange;
         }
 
         Future<ApiResponse> respondWithin(long millis) {
-            long timer = vertx.setTimer(millis, fired -> timeOut());
-            return response.future().onComplete(answered -> {
-                vertx.cancelTimer(timer);
-                vertx.cancelTimer(expiryTimer);
+            Scheduler.Cancellable timeout = scheduler.schedule(millis, this::timeOut);
+            response.future().onComplete(answered -> {
+                timeout.cancel();
+                loop.close();
             });
+            loop.readIfNeeded();
+            return response.future();
         }
 
         void onEvent(WatchEvent event) {
@@ -149,38 +146,23 @@ public final class LongPollEndpoint implements Endpoint {
                 // The last result would claim that the key is unchanged, which this node cannot know.
                 response.tryFail(new ProblemException(ProblemType.UNAVAILABLE, unavailable.detail()));
             } else if (event.mayChange(key)) {
-                readKey();
-            }
-        }
-
-        void readKey() {
-            if (reading) {
-                readAgain = true;
-            } else if (!response.future().isComplete()) {
-                reading = true;
-                readAgain = false;
-                read.get().onComplete(this::onRead);
+                loop.requestRead();
             }
         }
 
         private void onRead(AsyncResult<ApiResponse> result) {
-            reading = false;
             last = Optional.of(result);
             if (timedOut || isChange(result)) {
                 respond(result);
-            } else if (readAgain) {
-                readKey();
             } else if (result.succeeded()) {
                 rereadAtExpiry(result.result());
             }
         }
 
         private void rereadAtExpiry(ApiResponse found) {
-            vertx.cancelTimer(expiryTimer);
             found.header(ApiHeaders.EXPIRES_AT)
                     .map(instant -> Instant.parse(instant).toEpochMilli() - wallClock.getAsLong())
-                    .ifPresent(millis -> expiryTimer =
-                            vertx.setTimer(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis), fired -> readKey()));
+                    .ifPresent(millis -> loop.requestReadIn(Math.max(MIN_EXPIRY_DELAY_MILLIS, millis)));
         }
 
         private boolean isChange(AsyncResult<ApiResponse> result) {

@@ -7,14 +7,13 @@ import io.trivet.core.lock.LockState;
 import io.trivet.core.lock.LockState.Holder;
 import io.trivet.core.lock.LockState.Waiter;
 import io.trivet.core.watch.WatchEvent;
-import io.trivet.core.watch.WatchFilter;
-import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.OutcomeMapper;
+import io.trivet.http.service.RereadLoop;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -67,7 +66,7 @@ final class LockWaiters {
         WatchedLock lock = locks.computeIfAbsent(request.key(), WatchedLock::new);
         lock.requests.add(request);
         waiting.increment();
-        lock.refresh();
+        lock.loop.requestRead();
     }
 
     void remove(AcquireRequest request) {
@@ -75,48 +74,39 @@ final class LockWaiters {
         if (lock != null && lock.requests.remove(request)) {
             waiting.decrement();
             if (lock.requests.isEmpty()) {
-                locks.remove(request.key()).close();
+                locks.remove(request.key()).loop.close();
             }
         }
     }
 
     void onChange(Bytes key) {
-        Optional.ofNullable(locks.get(key)).ifPresent(WatchedLock::refresh);
+        Optional.ofNullable(locks.get(key)).ifPresent(lock -> lock.loop.requestRead());
     }
 
     private final class WatchedLock {
         private final Bytes key;
         private final Set<AcquireRequest> requests = new LinkedHashSet<>();
-        private final Optional<WatchHub.Subscription> watch;
-        private Scheduler.Cancellable timer = () -> {};
-        private boolean reading;
-        private boolean readAgain;
+        private final RereadLoop loop = new RereadLoop(scheduler, () -> !requests.isEmpty(), this::readLock);
 
         WatchedLock(Bytes key) {
             this.key = key;
-            watch = watchService.watchers().watch(new WatchFilter(key, false, false), Optional.empty(), this::onEvent);
-            watch.ifPresent(open -> open.whenCovered(key).onSuccess(covered -> refresh()));
+            loop.watch(watchService, key, this::onEvent)
+                    .ifPresent(open -> open.whenCovered(key).onSuccess(covered -> loop.requestRead()));
         }
 
         private void onEvent(WatchEvent event) {
             if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
                 failAll(new ProblemException(ProblemType.UNAVAILABLE, "This node is stopping or not ready."));
             } else if (event.mayChange(key)) {
-                refresh();
+                loop.requestRead();
             }
         }
 
-        void refresh() {
-            readAgain = reading;
-            if (reading || requests.isEmpty()) {
-                return;
-            }
-            reading = true;
-            timer.cancel();
+        private Future<LockState> readLock() {
             Map<AcquireRequest, BooleanSupplier> idle = new LinkedHashMap<>();
             requests.forEach(request -> idle.put(request, request.staysIdle()));
             Caller reader = requests.iterator().next().caller();
-            Future.succeededFuture()
+            return Future.succeededFuture()
                     .compose(now ->
                             read(reader, key, service.settings().timeouts().requestMillis()))
                     .onComplete(lock -> {
@@ -133,12 +123,7 @@ final class LockWaiters {
             } else if (!ProblemException.hasType(lock.cause(), ProblemType.OVERLOADED)) {
                 failAll(lock.cause());
             }
-            reading = false;
-            if (readAgain) {
-                refresh();
-            } else if (!requests.isEmpty()) {
-                timer = scheduler.schedule(Math.max(1, pauseMillis), this::refresh);
-            }
+            loop.requestReadIn(Math.max(1, pauseMillis));
         }
 
         /** Calls the requests whose turn it is, and those that the lock does not count as waiting any more. */
@@ -172,11 +157,6 @@ final class LockWaiters {
 
         private void failAll(Throwable cause) {
             List.copyOf(requests).forEach(request -> request.fail(cause));
-        }
-
-        void close() {
-            timer.cancel();
-            watch.ifPresent(WatchHub.Subscription::cancel);
         }
     }
 }

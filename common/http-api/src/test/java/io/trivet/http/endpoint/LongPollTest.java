@@ -2,77 +2,72 @@ package io.trivet.http.endpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.WatchEvent;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
+import io.trivet.fixture.VirtualTime;
 import io.trivet.http.endpoint.LongPollEndpoint.LongPoll;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.junit5.VertxExtension;
-import io.vertx.junit5.VertxTestContext;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the reads of long polls. */
-@ExtendWith(VertxExtension.class)
 class LongPollTest {
-    private Vertx vertx;
+    private static final long WAIT_MILLIS = 60_000;
 
-    @BeforeEach
-    void keepVertx(Vertx vertx) {
-        this.vertx = vertx;
-    }
+    private final VirtualTime time = new VirtualTime();
+    private final List<Promise<ApiResponse>> reads = new ArrayList<>();
+    private final LongPoll poll = new LongPoll(
+            new SimScheduler(time, 0, SimWallClock.exact()), this::read, Bytes.utf8("k"), time::now, false);
+    private final Future<ApiResponse> response = poll.respondWithin(WAIT_MILLIS);
 
-    private LongPoll newLongPoll() {
-        return new LongPoll(vertx, () -> Future.succeededFuture(ApiResponse.of(200)), Bytes.utf8("k"), () -> 0, false);
-    }
-
-    private void onLoop(VertxTestContext test, VertxTestContext.ExecutionBlock steps) {
-        vertx.runOnContext(turn -> test.verify(steps));
-    }
-
-    /** Vert.x timer ids start at 0, so 0 cannot stand for "no timer". */
-    @Test
-    void aLongPollCancelsOnlyItsOwnTimers(VertxTestContext test) {
-        long first = vertx.setPeriodic(60_000, tick -> {});
-        onLoop(test, () -> {
-            LongPoll wait = newLongPoll();
-            Future<ApiResponse> answer = wait.respondWithin(60_000);
-            wait.readKey();
-            answer.onComplete(test.succeeding(response -> test.verify(() -> {
-                assertTrue(vertx.cancelTimer(first));
-                test.completeNow();
-            })));
-        });
+    private Future<ApiResponse> read() {
+        Promise<ApiResponse> read = Promise.promise();
+        reads.add(read);
+        return read.future();
     }
 
     @Test
     void aLongPollThatTimesOutWaitsForItsFirstRead() {
-        Promise<ApiResponse> read = Promise.promise();
-        LongPoll wait = new LongPoll(vertx, read::future, Bytes.utf8("k"), () -> 0, false);
-        Future<ApiResponse> response = wait.respondWithin(60_000);
-        wait.readKey();
-        wait.timeOut();
+        time.runUntil(WAIT_MILLIS + 1);
         assertFalse(response.isComplete());
 
-        read.fail("a reason");
+        reads.get(0).complete(ApiResponse.of(304));
+        assertEquals(304, response.result().status());
+    }
+
+    @Test
+    void aFailedReadEndsTheLongPollAndItsReads() {
+        poll.onEvent(new WatchEvent.Gap());
+        reads.get(0).fail("a reason");
 
         assertEquals("a reason", response.cause().getMessage());
+        assertEquals(1, reads.size());
     }
 
     /** The awaited change may be among the missed ones. */
     @Test
-    void aLongPollRereadsAfterMissedChanges(VertxTestContext test) {
-        onLoop(test, () -> {
-            LongPoll wait = newLongPoll();
-            wait.respondWithin(60_000)
-                    .expecting(response -> response.status() == 200)
-                    .onComplete(test.succeedingThenComplete());
-            wait.onEvent(new WatchEvent.Gap());
-        });
+    void aLongPollRereadsAfterMissedChanges() {
+        reads.get(0).complete(ApiResponse.of(304));
+        poll.onEvent(new WatchEvent.Gap());
+        reads.get(1).complete(ApiResponse.of(200));
+
+        assertEquals(200, response.result().status());
+    }
+
+    @Test
+    void allEventsDuringAReadCauseOneMoreRead() {
+        poll.onEvent(new WatchEvent.Gap());
+        poll.onEvent(new WatchEvent.Gap());
+        assertEquals(1, reads.size());
+
+        reads.get(0).complete(ApiResponse.of(304));
+        reads.get(1).complete(ApiResponse.of(304));
+        assertEquals(2, reads.size());
     }
 }
