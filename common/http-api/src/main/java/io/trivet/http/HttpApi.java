@@ -70,17 +70,17 @@ public final class HttpApi {
         KeyValueService keys = new KeyValueService(checked, calls, settings);
         this.services =
                 new Services(keys, checked, watchService, shared.requestMemory, new JsonParserThread(vertx), scheduler);
-        new ApiRoutes(routes, vertx, services, shared).addAll(shared.openApi);
+        new ApiRoutes(routes, services, shared).addAll(shared.openApi);
     }
 
     private static Backend requiringMap(Backend backend) {
-        return backend.with(new Backend.GatewayCalls(
+        return backend.with(
                 operation -> backend.cluster().map().isPresent()
                         ? backend.operations().submit(operation)
                         : Future.failedFuture(ClusterLookup.noClusterMap()),
                 transaction -> backend.cluster().map().isPresent()
                         ? backend.transactions().run(transaction)
-                        : Future.failedFuture(ClusterLookup.noClusterMap())));
+                        : Future.failedFuture(ClusterLookup.noClusterMap()));
     }
 
     /** Add further routes before the server listens. */

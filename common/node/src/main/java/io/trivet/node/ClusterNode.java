@@ -78,7 +78,7 @@ public final class ClusterNode {
         return controller.map(own -> own.execute(command)).orElseGet(() -> AdminCommandHandler.rejectAll(command));
     }
 
-    private Future<RpcResponse> answerDoctor(MessageBatch.Sender from, RpcRequest request) {
+    private Future<RpcResponse> answerDoctor(MessageBatch.Sender from, RpcRequest<?> request) {
         return request instanceof RpcRequest.GetClock
                 ? Future.succeededFuture(
                         new RpcResponse.Clock(membership.clock().systemMillis()))

@@ -52,7 +52,7 @@ public final class SiteManager {
         this.records = new SiteRecords(
                 server.node().openGateway(scheduler, server.node().endpoint())::submit);
         this.connections = new SiteConnections(
-                new SiteHttpClient(vertx, settings), backend.leaders().linkRequests(), server.metrics());
+                new SiteHttpClient(vertx, settings), backend.linkRequests(), server.metrics());
         this.monitor = new SiteMonitor(server.metrics());
     }
 

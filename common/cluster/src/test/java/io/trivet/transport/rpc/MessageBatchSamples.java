@@ -50,7 +50,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
         super(seed);
     }
 
-    List<Supplier<? extends RpcRequest>> rpcRequests() {
+    List<Supplier<? extends RpcRequest<?>>> rpcRequests() {
         return List.of(
                 () -> new RpcRequest.ToReplica(oneOf(replicaRequests())),
                 () -> new RpcRequest.Execute(operationRequest()),
@@ -224,10 +224,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
     }
 
     private ListedKey listedKey() {
-        ListedKey.Payload payload = random.nextBoolean()
-                ? ListedKey.Payload.of(bytes(), new KeyClock(0, bytes()), true)
-                : ListedKey.Payload.NONE;
-        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), payload);
+        Optional<Bytes> value = optional(this::bytes);
+        KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
+        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), value, clock);
     }
 
     public ClusterMap map() {
@@ -242,7 +241,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
         if (random.nextBoolean()) {
             return new MessageBatch.ResponseMessage(correlationId, oneOf(rpcResponses()));
         }
-        RpcRequest request = oneOf(rpcRequests());
+        RpcRequest<?> request = oneOf(rpcRequests());
         return new MessageBatch.RequestMessage(correlationId, request.expires() ? natural() : 0, request);
     }
 
