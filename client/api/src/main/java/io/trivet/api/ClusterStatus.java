@@ -101,8 +101,7 @@ public record ClusterStatus(
                 node.text("database"),
                 node.count("replicas"),
                 node.find("map_voter", Boolean.class).orElse(false));
-        // Release 1.0.0 does not send this field.
-        boolean hasLeft = node.find("leaving", Boolean.class).orElse(storage.database.equals("shutting down"));
+        boolean hasLeft = node.find("leaving", Boolean.class).orElse(false);
         boolean isWorker = node.text("role").equals("worker");
         return new Node(
                 node.text("name"),

@@ -38,7 +38,7 @@ public interface KeyValue {
     /** Returns 1 for a new key, and one more with each change. The version starts again after a deletion. */
     long version();
 
-    /** Returns the last change's {@link WriteResult#fencingNumber()}. Watches and cluster version 1 lists lack it. */
+    /** Returns the last change's {@link WriteResult#fencingNumber()}. The entries of a watch lack it. */
     OptionalLong fencingNumber();
 
     /** Returns the time of the last write, to the second or better. Reads in a batch do not report it. */

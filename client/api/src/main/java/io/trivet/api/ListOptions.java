@@ -1,7 +1,6 @@
 package io.trivet.api;
 
 import java.time.Duration;
-import java.util.List;
 
 /** The options of a list. */
 public final class ListOptions {
@@ -127,10 +126,9 @@ public final class ListOptions {
         return this;
     }
 
-    /** Returns whether a plain list can replace a failed snapshot: the keys are too many, or the cluster is too old. */
+    /** Returns whether a plain list can replace a failed snapshot, because the keys are too many or too large. */
     public static boolean isSnapshotRefusal(TrivetException failure) {
-        List<String> refusals = List.of("content-too-large", "upgrade-not-finalized", "unknown-parameter");
-        return refusals.contains(failure.type());
+        return "content-too-large".equals(failure.type());
     }
 
     /** Returns the timeout, or null for the client's timeout. */

@@ -66,10 +66,8 @@ class TransactionRetryTest extends ScriptedClientFixture {
     }
 
     @Test
-    void omitsTheFencingNumberOnlyAfterANodeHasRejectedIt() {
-        JsonObject unknownField = ScriptedNode.problemJson(400, "malformed-content")
-                .put("detail", "conditions[0]: Unknown field 'fencing_number'. The allowed fields are: key.");
-        ScriptedNode node = node(DISCONNECT, ScriptedNode.status(400, unknownField.encode()), results(true, DELETED));
+    void eachAttemptHasTheFencingNumber() {
+        ScriptedNode node = node(DISCONNECT, results(true, DELETED));
         clientOf(node)
                 .transaction()
                 .ifHeld("locks/a", new UUID(0, 1), 7)
@@ -78,11 +76,10 @@ class TransactionRetryTest extends ScriptedClientFixture {
                 .await();
 
         assertEquals(
-                List.of(true, true, false),
+                List.of(true, true),
                 node.bodies.stream()
                         .map(body -> body.toString().contains("\"fencing_number\":7"))
                         .toList());
-        assertEquals(1, node.distinct(HEADER).size());
     }
 
     @Test

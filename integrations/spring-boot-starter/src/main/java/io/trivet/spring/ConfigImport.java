@@ -89,7 +89,7 @@ final class ConfigImport
         return new ConfigData(List.of(source));
     }
 
-    /** A cluster has no snapshots before its upgrade from 1.0 is finalized, and none of very many keys. */
+    /** The cluster refuses a snapshot of very many keys. */
     static <T> T preferSnapshot(Log log, boolean atStart, Function<Boolean, T> read) {
         try {
             return read.apply(true);

@@ -99,7 +99,7 @@ class StarterIT {
 
     @Test
     void importsAPlainListIfTheClusterRefusesASnapshot() throws IOException {
-        assertImportsAPlainListAfter(409, "upgrade-not-finalized", "30s");
+        assertImportsAPlainListAfter(413, "content-too-large", "30s");
     }
 
     @Test
@@ -115,7 +115,7 @@ class StarterIT {
             boolean snapshot = exchange.getRequestURI().getQuery().contains("consistency=snapshot");
             askedForSnapshot.add(snapshot);
             String body = snapshot
-                    ? "{'type': 'urn:trivet:problem:" + type + "', 'status': " + status + ", 'detail': 'Not yet.'}"
+                    ? "{'type': 'urn:trivet:problem:" + type + "', 'status': " + status + ", 'detail': 'Refused.'}"
                     : "{'keys': [{'key': 'config/colour', 'etag': 'e', 'version': 1, 'value': {'text': 'red'}}]}";
             respond(exchange, snapshot ? status : 200, body);
         });

@@ -36,7 +36,6 @@ class CliStatusTest {
         return CliRun.of("http://127.0.0.1:" + server.actualPort(), "", new byte[0], line + " --timeout 30s");
     }
 
-    /** The worker w2 is described as by release 1.0.0, without the field {@code leaving}. */
     @Test
     void statusNamesEachNodeThatDoesNotServe() {
         answers.put("/v1/cluster", """
@@ -44,7 +43,8 @@ class CliStatusTest {
                  {"name": "c1", "role": "controller", "status": "UP", "leaving": true},
                  {"name": "c2", "role": "controller", "status": "UP"},
                  {"name": "w1", "role": "worker", "status": "UP", "number": 5, "database": "ok"},
-                 {"name": "w2", "role": "worker", "status": "UP", "number": 1, "database": "shutting down"},
+                 {"name": "w2", "role": "worker", "status": "UP", "number": 1, "leaving": true,
+                  "database": "shutting down"},
                  {"name": "w3", "role": "worker", "status": "UP", "number": 2, "database": "refused"},
                  {"name": "w4", "role": "worker", "status": "DOWN", "number": 3, "database": "ok", "replicas": 0},
                  {"name": "w5", "role": "worker", "status": "UP"},
@@ -66,9 +66,9 @@ class CliStatusTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         HEALTHY  | 8 | "number": 1, "database": "ok", "replicas": 8
-        DEGRADED | 8 | "number": 1, "database": "shutting down", "replicas": 8
+        DEGRADED | 8 | "number": 1, "leaving": true, "database": "shutting down", "replicas": 8
         DEGRADED | 4 | "number": 1, "database": "refused", "replicas": 1
-        HEALTHY  | 4 | "number": 1, "database": "shutting down", "replicas": 0
+        HEALTHY  | 4 | "number": 1, "leaving": true, "database": "shutting down", "replicas": 0
         DEGRADED | 8 | "version": "a worker that restarts"
         HEALTHY  | 4 | "version": "a new worker"
         """)

@@ -137,8 +137,7 @@ final class AdminRequests implements TrivetAdmin {
 
     @Override
     public Future<JsonObject> prepareRestore(int planVersion) {
-        // Release 1.0.0 rejects this parameter.
-        RequestUri uri = new RequestUri("/v1/restore").with("plan_version", planVersion == 0 ? null : "" + planVersion);
+        RequestUri uri = new RequestUri("/v1/restore").with("plan_version", Integer.toString(planVersion));
         return command(new NodeRequest<>(HttpMethod.POST, uri, Kind.SLOW, NodeResponse::json), Duration.ofSeconds(30));
     }
 

@@ -7,7 +7,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Describes what a call sends, and how to read its result. All attempts of the call have the same effect. */
@@ -33,9 +32,6 @@ final class NodeRequest<T> {
 
     final Map<String, String> headers = new HashMap<>();
     Buffer body;
-
-    /** Returns the body for further attempts, if the problem shows that a node is too old for {@link #body}. */
-    Function<Problem, Optional<Buffer>> olderBody = problem -> Optional.empty();
 
     /** The key whose leader should get the request, or null for any node. */
     String key;

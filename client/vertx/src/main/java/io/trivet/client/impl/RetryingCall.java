@@ -2,12 +2,10 @@ package io.trivet.client.impl;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -232,11 +230,7 @@ final class RetryingCall<T> {
                 return;
             }
         }
-        Optional<Buffer> olderBody = request.olderBody.apply(problem);
-        if (olderBody.isPresent()) {
-            request.body = olderBody.get();
-            retry(attempt, problem, true);
-        } else if (problem.isRetryable()) {
+        if (problem.isRetryable()) {
             if (!problem.isOverload()) {
                 attempt.node.probe();
             }

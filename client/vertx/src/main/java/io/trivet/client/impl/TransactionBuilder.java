@@ -43,7 +43,7 @@ final class TransactionBuilder implements Transaction {
     @Override
     public Transaction ifHeld(String lockKey, UUID leaseId, long fencingNumber) {
         ifHeld(lockKey, leaseId);
-        conditions.get(conditions.size() - 1).put(TransactionCall.FENCING_NUMBER, fencingNumber);
+        conditions.get(conditions.size() - 1).put("fencing_number", fencingNumber);
         return this;
     }
 

@@ -3,7 +3,6 @@ package io.trivet.client.impl;
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.FailedCondition;
 import io.trivet.api.TransactionResult;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,8 +18,6 @@ import java.util.UUID;
  * @param idempotencyKey null if the client creates one
  */
 record TransactionCall(List<JsonObject> conditions, List<JsonObject> operations, UUID idempotencyKey) {
-    static final String FENCING_NUMBER = "fencing_number";
-
     /** The gateway waits for conflicting transactions. An early second attempt would only be one more conflict. */
     NodeRequest<TransactionResult> request() {
         NodeRequest<TransactionResult> request = new NodeRequest<>(
@@ -28,28 +25,13 @@ record TransactionCall(List<JsonObject> conditions, List<JsonObject> operations,
                 new RequestUri("/v1/txn"),
                 NodeRequest.Kind.SLOW,
                 response -> TransactionAnswer.ofCommit(operations, response.json()));
-        request.body = body(conditions);
-        request.olderBody = this::bodyForFirstRelease;
+        request.body = JsonObject.of("conditions", new JsonArray(conditions), "operations", new JsonArray(operations))
+                .toBuffer();
         smallestWrittenKey().ifPresent(key -> {
             request.certainty = WriteCertainty.ofWrite(idempotencyKey);
             request.routingHint = key;
         });
         return request;
-    }
-
-    private Buffer body(List<JsonObject> tests) {
-        return JsonObject.of("conditions", new JsonArray(tests), "operations", new JsonArray(operations))
-                .toBuffer();
-    }
-
-    /** A node of release 1.0 rejects the fencing number. While such a node runs, all other nodes ignore the number. */
-    private Optional<Buffer> bodyForFirstRelease(Problem problem) {
-        if (problem.status() != 400 || !problem.detail().contains("Unknown field '" + FENCING_NUMBER + "'")) {
-            return Optional.empty();
-        }
-        List<JsonObject> copies = conditions.stream().map(JsonObject::copy).toList();
-        copies.forEach(condition -> condition.remove(FENCING_NUMBER));
-        return Optional.of(body(copies));
     }
 
     /** The leader of this key decides the transaction. */
