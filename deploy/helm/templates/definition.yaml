@@ -108,8 +108,7 @@ spec:
                   properties:
                     count:
                       description: >-
-                        The number of separate controllers. With 0, each worker also runs a controller, which needs
-                        Trivet 1.1. The default is 0, or 2 if the image has a tag such as 1.0.0.
+                        The number of separate controllers. With 0, the default, each worker also runs a controller.
                       type: integer
                       minimum: 0
                       maximum: 9
@@ -195,7 +194,7 @@ spec:
                       minLength: 1
                 consul:
                   description: >-
-                    If true, the Service also serves Consul's key-value API, on port 8500. It needs Trivet 1.1.
+                    If true, the Service also serves Consul's key-value API, on port 8500.
                     A change restarts one node at a time.
                   type: boolean
                 certificateSecret:

@@ -16,8 +16,7 @@ record WorkerZones(DesiredCluster cluster, ClusterObjects objects) {
     private static final String NO_ZONE = "default";
 
     /**
-     * Annotates each new pod, for which deploy/container/run waits. A label would reach the workers of Trivet 1.0
-     * too, but only those that happen to start after it.
+     * Annotates each new pod, for which deploy/container/run waits.
      *
      * @param zones receives the zone of each worker's machine, by the worker's name
      */
@@ -52,7 +51,7 @@ record WorkerZones(DesiredCluster cluster, ClusterObjects objects) {
                     && !machineZones.getOrDefault(worker.name(), NO_ZONE).equals(NO_ZONE)
                     && Set.copyOf(machineZones.values()).size() > 1) {
                 return Optional.of(worker.name() + " does not know its zone, so the loss of one zone can make keys"
-                        + " unavailable. Upgrade a cluster of Trivet 1.0. Otherwise delete that pod.");
+                        + " unavailable. Delete that pod.");
             }
             loads.merge(worker.zone(), worker.replicas(), Integer::sum);
         }

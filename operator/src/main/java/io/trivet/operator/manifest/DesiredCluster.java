@@ -25,9 +25,8 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
         return spec.at("/workers/count").asInt();
     }
 
-    /** Release 1.0 cannot run both roles in one node, so the default depends on the image's tag. */
     int controllerCount() {
-        return spec.at("/controllers/count").asInt(spec.path("image").asText().matches(".*:v?1\\.0\\b.*") ? 2 : 0);
+        return spec.at("/controllers/count").asInt();
     }
 
     /** If false, each worker also runs a controller. */

@@ -88,10 +88,9 @@ final class ClusterManifestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            image: "10.1.0.1:5000/trivet:1.1.0"            | server | []
-            image: "trivet:1.1.0", controllers: {count: 1} | worker | [1]
-            image: "trivet:1.0.0"                          | worker | [2]
-            image: "own:1.0.7", controllers: {count: 0}    | server | []
+            image: a                          | server | []
+            image: a, controllers: {count: 0} | server | []
+            image: a, controllers: {count: 2} | worker | [2]
             """)
     void theWorkersRunBothRolesUnlessThereAreControllers(String fields, String command, String controllers) {
         String spec = "{" + fields + "}";
