@@ -2190,7 +2190,7 @@ components:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     NotFinalized:
-      description: A node of release 1.1 needs `trivet upgrade finalize` for this request. Nothing was changed.
+      description: Reserved for features that need `trivet upgrade finalize`. This release never sends it.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2198,7 +2198,7 @@ components:
             type: urn:trivet:problem:upgrade-not-finalized
             title: Upgrade not finalized
             status: 409
-            detail: The cluster cannot serve snapshots, ranges and folders yet. Nothing was changed. Run 'trivet upgrade finalize'.
+            detail: The cluster cannot serve this request yet. Nothing was changed. Run 'trivet upgrade finalize'.
     TooLarge:
       description: The request body or the snapshot is too large. Nothing was changed.
       content:
@@ -2373,7 +2373,7 @@ components:
         key: { type: string }
         version: { $ref: '#/components/schemas/Version' }
         etag: { $ref: '#/components/schemas/Etag' }
-        fencing_number: { type: integer, format: int64, description: Absent in a cluster of version 1 }
+        fencing_number: { type: integer, format: int64 }
         size: { type: integer, description: The size of the value in bytes }
         type: { type: string }
         modified_at: { type: string, format: date-time }

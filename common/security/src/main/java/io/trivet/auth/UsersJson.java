@@ -185,7 +185,6 @@ public final class UsersJson {
             json.put("oidc_subjects", entry.oidc().subjects())
                     .put("oidc_groups", entry.oidc().groups());
         }
-        // Release 1.0.0 rejects this field.
         if (entry.emergency()) {
             json.put("emergency", true);
         }

@@ -170,7 +170,7 @@ class BackupIT {
         assertEquals("old", get("shop/changed").text());
     }
 
-    /** A node of 1.0.0 stores such rows if a linked site sends them. */
+    /** A backup of release 1.0.0 can have such rows from a linked site. */
     @Test
     @Order(2)
     void aRestoreGoesOnAfterRejectedKeys() throws IOException {

@@ -4,8 +4,6 @@ import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.topology.ClusterMap;
-import io.trivet.membership.MembershipSamples;
 import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.postgres.PostgresServer;
@@ -19,15 +17,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A worker skips the query for its fence only if no other process can raise that fence (F11). */
 class LockedDatabaseIT {
-    private static final ClusterMap MAP = MembershipSamples.map(1);
-
     @Test
     void onlyTheHolderOfTheLockSkipsTheQuery(@TempDir Path dataDir) throws IOException {
         DirectoryCache.makeWorldReadable(dataDir);
@@ -35,11 +30,9 @@ class LockedDatabaseIT {
                 TestDatabase database = new TestDatabase(PostgresServer.in(OwnPostgres.home(dataDir)))) {
             postgres.start(Map.of());
             WorkerRun owner = database.start(options("DATA_DIR", dataDir));
-            assertTrue(queries(owner, Optional.empty()), "release 1.0.0 could still take the database");
-            assertFalse(queries(owner, Optional.of(MAP)));
+            assertFalse(queries(owner));
 
             EventLoopStore store = owner.connect();
-            await(store.saveMap(MAP));
             PgConnectOptions external = options("POSTGRES_HOST", OwnPostgres.home(dataDir));
             WorkerRun other = new WorkerRun(owner.loop(), () -> external, StoreSettings.DEFAULT, 1);
             assertRefused(database.starting(() -> external, StoreSettings.DEFAULT));
@@ -56,13 +49,12 @@ class LockedDatabaseIT {
     @Test
     @ExtendWith(SharedPostgresExtension.class)
     void anExternalServerIsAlwaysAsked(TestDatabase database) {
-        assertTrue(queries(database.start(), Optional.of(MAP)));
+        assertTrue(queries(database.start()));
     }
 
     /** No query ends within the turn of the event loop that has started it. */
-    private static boolean queries(WorkerRun run, Optional<ClusterMap> saved) {
+    private static boolean queries(WorkerRun run) {
         EventLoopStore store = run.connect();
-        saved.ifPresent(map -> await(store.saveMap(map)));
         return run.loop().get(() -> {
             Future<Void> check = store.store().checkFence();
             return check.map(!check.isComplete());

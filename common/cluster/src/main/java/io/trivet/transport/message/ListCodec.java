@@ -11,7 +11,7 @@ import io.trivet.core.listing.LaneQuery;
 import java.util.List;
 import java.util.Optional;
 
-/** The part of {@link RpcCodec} that encodes lists. The second cluster version has the extended forms. */
+/** The part of {@link RpcCodec} that encodes lists. Queries and keys have a short and an extended form. */
 final class ListCodec {
     private static final int MIN_LISTED_KEY_BYTES = 16;
 

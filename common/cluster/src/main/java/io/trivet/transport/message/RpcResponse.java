@@ -30,7 +30,7 @@ public sealed interface RpcResponse {
 
     record Ok() implements RpcResponse {}
 
-    /** One page of a key listing. Fencing numbers need the second cluster version. */
+    /** One page of a key listing. A page of one worker's stored keys has no fencing numbers. */
     record KeyPage(LanePage page, boolean withFencingNumbers) implements RpcResponse {}
 
     record Marked(SnapshotMark.Answer answer) implements RpcResponse {}

@@ -19,7 +19,7 @@ public record KeySpan(Bytes prefix, Bytes start, Bytes end, boolean reverse, Byt
         return new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, false, Bytes.EMPTY, after);
     }
 
-    /** Whether the first cluster version can list these keys. */
+    /** Whether only {@code prefix} and {@code after} are set. */
     public boolean isPlain() {
         return equals(of(prefix, after));
     }

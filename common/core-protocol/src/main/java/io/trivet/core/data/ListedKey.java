@@ -56,7 +56,7 @@ public record ListedKey(
         return payload.clock.shared();
     }
 
-    /** Returns 0 in a backup, and in the first cluster version. */
+    /** Returns 0 in a backup, and in a list of one worker's stored keys. */
     public long fencingNumber() {
         return payload.clock.fencingNumber();
     }

@@ -41,7 +41,6 @@ public sealed interface TransactionStep extends Operation.Action {
             Query query,
             int maxStoredBytes)
             implements TransactionStep {
-        /** The only limit that a cluster of version 1 knows. */
         public static final int ANY_SIZE = Integer.MAX_VALUE;
 
         public WriteIntent(

@@ -14,7 +14,7 @@ public record LaneQuery(List<Integer> partitions, KeySpan span, int limit, boole
         return snapshotId != NO_SNAPSHOT && snapshotId != ESTIMATE;
     }
 
-    /** Whether the first cluster version can send this query. */
+    /** Whether this query fits into the short form of its message. */
     public boolean isPlain() {
         return span.isPlain() && snapshotId == NO_SNAPSHOT;
     }

@@ -157,7 +157,7 @@ public final class ClusterMapCodec {
         };
     }
 
-    /** The users come last and are optional, so a map without users has the format of cluster version 1. */
+    /** The users come last, because they are optional. */
     private static void writeUsers(ByteWriter out, StoredUsers users) {
         if (!users.equals(StoredUsers.NONE)) {
             out.writeVarint(users.version());

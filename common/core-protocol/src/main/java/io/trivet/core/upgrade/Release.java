@@ -8,13 +8,11 @@ import java.util.Objects;
  * <p>The cluster version selects the formats that nodes write. A release with new formats also supports the version of
  * its predecessor. So both can run in one cluster until an operator finalizes the upgrade.
  *
- * @param name such as {@code 1.0.0}
+ * @param name such as {@code 1.2.0}
  */
 public record Release(String name, int lowest, int highest) {
     /** The cluster version of a node that has not seen a cluster map. */
     public static final int NO_CLUSTER = 0;
-
-    public static final int FIRST_CLUSTER_VERSION = 1;
 
     /** The cluster version that brings the formats of release 1.1. */
     public static final int SECOND_CLUSTER_VERSION = 2;

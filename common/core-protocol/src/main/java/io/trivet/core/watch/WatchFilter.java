@@ -10,7 +10,7 @@ import java.util.List;
  * @param timelyExpiry whether the leaders must delete these keys as soon as they expire
  */
 public record WatchFilter(Bytes prefix, boolean includeValues, boolean timelyExpiry) {
-    /** The only internal keys that gateways can watch. They need cluster version 2, whose gateways hide them. */
+    /** The only internal keys that gateways can watch. Gateways hide them from clients. */
     public static final Bytes GATEWAY_RECORDS =
             Bytes.of(new byte[] {SitePlan.RESERVED.array()[0], '/'});
 

@@ -38,7 +38,7 @@ public final class RequestFingerprint {
             if (condition instanceof Condition.Matches matches) {
                 fingerprint.add(0).add(matches.precondition());
             } else if (condition instanceof Condition.Held held) {
-                // The fencing number is left out, because a retry at a node of release 1.0 must omit it.
+                // The fencing number is left out, because rows store fingerprints that were made without it.
                 fingerprint.add(1).add(Bytes.utf8(held.leaseId().toString()));
             }
         }

@@ -142,7 +142,7 @@ public final class LaneReplicas {
         List<Future<Void>> stored = new ArrayList<>();
         // The database must shut out older releases before it holds anything that they would overlook.
         boolean upgraded =
-                newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.FIRST_CLUSTER_VERSION);
+                newer.clusterVersion() > map.map(ClusterMap::clusterVersion).orElse(Release.NO_CLUSTER);
         // A map voter refuses earlier epochs, so it must be able to tell controllers the new one even after a crash.
         boolean newVoters = newer.mapVoters().epoch()
                 > map.map(known -> known.mapVoters().epoch()).orElse(0);
