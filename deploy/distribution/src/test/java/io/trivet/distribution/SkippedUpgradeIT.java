@@ -1,0 +1,113 @@
+package io.trivet.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.upgrade.Release;
+import io.trivet.fixture.FixedValues;
+import io.trivet.fixture.Waits;
+import io.trivet.settings.Configuration;
+import io.trivet.transport.cluster.ClusterConnection;
+import io.trivet.transport.cluster.ClusterSettings;
+import io.trivet.transport.cluster.JoinFailedException;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.HeartbeatCodec;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertx.pgclient.PgConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A worker exits and changes no data if the cluster version is below those of its release (U3). */
+class SkippedUpgradeIT extends VertxRunFixture {
+    private static final long HEARTBEAT_MILLIS = 100;
+    private static final String STATE =
+            "select string_agg(node::text || fences::text, '' order by lane) from node, fences";
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void closeVertx() {
+        Waits.await(vertx.close());
+    }
+
+    @Test
+    void aWorkerRefusesTheVersionFromAnotherNodeAndFromItsDatabase() throws Exception {
+        ClusterConnection controller = connectAsController();
+        try {
+            long timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> announceFirstVersion(controller));
+            assertWorkerExits("1.1.0");
+            assertEquals("true", query("select (map is null and cluster_version = 0)::text from node"));
+            vertx.cancelTimer(timer);
+
+            query("update node set cluster_version = 1, release = '1.0.0' returning release");
+            String before = query(STATE);
+            assertWorkerExits("1.0.0");
+            assertEquals(before, query(STATE));
+        } finally {
+            Waits.await("leaving the cluster", LIMIT, controller.stop(vertx));
+        }
+    }
+
+    private ClusterConnection connectAsController() {
+        JsonObject settings = cluster.controller();
+        settings.fieldNames().retainAll(List.of("CLUSTER_PORT", "SEED_NODES"));
+        Configuration configuration = Configuration.read(settings, Map.of(), List.of(ClusterSettings.GROUP));
+        ClusterConnection connection =
+                new ClusterConnection("c1", ClusterSettings.read(configuration), new IdleListener());
+        Waits.await("starting the cluster", LIMIT, connection.start(vertx));
+        return connection;
+    }
+
+    private static void announceFirstVersion(ClusterConnection controller) {
+        Heartbeat.Header header = new Heartbeat.Header(
+                "c1", new Release("1.1.0", 1, 2), Optional.of(Heartbeat.Cluster.of(FixedValues.FIRST_MAP)));
+        controller.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(FixedValues.FIRST_MAP)));
+        controller.publish(EventBusAddresses.HEARTBEATS, HeartbeatCodec.encode(header));
+    }
+
+    private void assertWorkerExits(String clusterRelease) throws Exception {
+        run("io.trivet.worker.WorkerVerticle", cluster.worker(postgres.access()));
+        Process worker = processes.get(processes.size() - 1);
+        assertTrue(worker.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), this::logs);
+        assertEquals(3, worker.exitValue(), this::logs);
+        String reason = "but the cluster has version 1 and runs Trivet " + clusterRelease + ". No data was changed.";
+        assertTrue(log("w1").contains(reason), this::logs);
+        assertTrue(log("w1").contains("run 'trivet upgrade finalize'"), this::logs);
+    }
+
+    private String query(String sql) {
+        return Waits.await(PgConnection.connect(vertx, postgres.access().url())
+                .compose(connection -> connection.query(sql).execute().eventually(connection::close))
+                .map(rows -> rows.iterator().next().getString(0)));
+    }
+
+    private static final class IdleListener implements ClusterConnection.Listener {
+        @Override
+        public void onSessionStarted(String session) {}
+
+        @Override
+        public void onNodeExited(String session) {}
+
+        @Override
+        public void onFailed(JoinFailedException cause) {}
+
+        @Override
+        public Optional<UUID> clusterId() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean mayReturn(String session) {
+            return true;
+        }
+    }
+}
