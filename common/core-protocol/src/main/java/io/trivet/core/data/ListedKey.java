@@ -48,7 +48,7 @@ public record ListedKey(
         return clock.shared();
     }
 
-    /** Returns 0 in a backup, and in the first cluster version. */
+    /** Returns 0 in a backup, and in a list of one worker's stored keys. */
     public long fencingNumber() {
         return clock.fencingNumber();
     }
