@@ -1,5 +1,6 @@
 package io.trivet.distribution;
 
+import io.trivet.transport.rpc.ClusterNetwork;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,7 +54,7 @@ class SkippedUpgradeIT extends VertxRunFixture {
             assertWorkerExits("1.0.0");
             assertEquals(before, query(STATE));
         } finally {
-            Waits.await("leaving the cluster", LIMIT, controller.stop(vertx));
+            Waits.await("leaving the cluster", LIMIT, controller.stop());
         }
     }
 
@@ -62,8 +63,8 @@ class SkippedUpgradeIT extends VertxRunFixture {
         settings.fieldNames().retainAll(List.of("CLUSTER_PORT", "SEED_NODES"));
         Configuration configuration = Configuration.read(settings, Map.of(), List.of(ClusterSettings.GROUP));
         ClusterConnection connection =
-                new ClusterConnection("c1", ClusterSettings.read(configuration), new IdleListener());
-        Waits.await("starting the cluster", LIMIT, connection.start(vertx));
+                new ClusterConnection(vertx, "c1", ClusterSettings.read(configuration));
+        Waits.await("starting the cluster", LIMIT, connection.start(new IdleListener()));
         return connection;
     }
 
@@ -90,15 +91,14 @@ class SkippedUpgradeIT extends VertxRunFixture {
                 .map(rows -> rows.iterator().next().getString(0)));
     }
 
-    private static final class IdleListener implements ClusterConnection.Listener {
-        @Override
-        public void onSessionStarted(String session) {}
+    private static final class IdleListener implements ClusterNetwork.Listener {
+        
 
         @Override
         public void onNodeExited(String session) {}
 
         @Override
-        public void onFailed(JoinFailedException cause) {}
+        public void onFailed(Throwable cause) {}
 
         @Override
         public Optional<UUID> clusterId() {
