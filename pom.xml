@@ -36,10 +36,10 @@
     <module>client/api</module>
     <module>client/vertx</module>
     <module>client/blocking</module>
-    <module>backup</module>
-    <module>cli</module>
-    <module>operator</module>
-    <module>local-cluster/launcher</module>
+    <module>tools/backup</module>
+    <module>tools/cli</module>
+    <module>tools/operator</module>
+    <module>tools/local-cluster</module>
     <module>deploy/distribution</module>
     <module>integrations/junit5</module>
     <module>integrations/shared-data</module>

@@ -10,7 +10,7 @@ FROM maven:3.9.16-eclipse-temurin-25-noble AS archive
 WORKDIR /build
 ENV MAVEN_OPTS=-XX:TieredStopAtLevel=1
 # Builds the archive of a release, and the operator's jars.
-ENV OPTIONS="-B -q -pl deploy/distribution,operator -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/"
+ENV OPTIONS="-B -q -pl deploy/distribution,tools/operator -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/"
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY --from=poms /build/ ./
 RUN mvn $OPTIONS package -Dassembly.skipAssembly && find . -name target -prune -exec rm -r {} +

@@ -68,7 +68,7 @@ final class ArchitectureTest {
         Set<String> folders = new TreeSet<>();
         for (Path file : productFiles()) {
             folders.add(moduleOf(file).getName(0) + "/");
-            if (moduleOf(file).startsWith("common")) {
+            if (moduleOf(file).startsWith("common") || moduleOf(file).startsWith("tools")) {
                 folders.add(moduleOf(file) + "/");
             }
         }

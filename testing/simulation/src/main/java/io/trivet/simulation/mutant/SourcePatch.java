@@ -25,7 +25,7 @@ public final class SourcePatch {
             Pattern.compile("(//.*|/\\*(?s:.*?)\\*/)|\"(?:\\\\.|[^\"\\\\])*+\"|'\\\\?.'|\\w+|\\S");
 
     private static final List<String> SOURCE_FOLDERS =
-            List.of("common", "worker-verticle", "local-cluster/launcher/src", "testing/simulation");
+            List.of("common", "worker-verticle", "tools/local-cluster/src", "testing/simulation");
 
     private record Edit(String className, String target, String replacement) {
         String applyTo(String source) {

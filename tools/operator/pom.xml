@@ -7,6 +7,7 @@
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
     <version>1.2.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>trivet-operator</artifactId>
@@ -64,7 +65,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>../deploy/monitoring</directory>
+        <directory>../../deploy/monitoring</directory>
         <includes>
           <include>alerts.yaml</include>
         </includes>

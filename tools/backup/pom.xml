@@ -7,6 +7,7 @@
     <groupId>io.trivet</groupId>
     <artifactId>trivet</artifactId>
     <version>1.2.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>trivet-backup</artifactId>
