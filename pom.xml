@@ -76,6 +76,7 @@
     <awaitility.version>4.4.1</awaitility.version>
     <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <shedlock.version>7.10.1</shedlock.version>
     <!-- These two only run the test suites of ShedLock and Vert.x. -->
@@ -247,6 +248,11 @@
         <groupId>com.github.davidmoten</groupId>
         <artifactId>aws-lightweight-client-java</artifactId>
         <version>${aws-lightweight-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -18,6 +18,13 @@
     <release.skipLibrary>false</release.skipLibrary>
   </properties>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>

@@ -59,7 +59,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The client may depend only on vertx-core and Jackson.</message>
+                  <message>The client may depend only on vertx-core, Jackson and JSpecify.</message>
                   <excludes>
                     <exclude>*</exclude>
                   </excludes>
@@ -68,6 +68,7 @@
                     <include>io.vertx:vertx-core</include>
                     <include>io.vertx:vertx-core-logging</include>
                     <include>io.netty</include>
+                    <include>org.jspecify</include>
                     <include>com.fasterxml.jackson.core</include>
                     <!-- From JDK 21 on, vertx-core also brings Jackson 3. -->
                     <include>tools.jackson.core</include>

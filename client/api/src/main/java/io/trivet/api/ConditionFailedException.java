@@ -2,11 +2,12 @@ package io.trivet.api;
 
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The call was not done, because a condition did not hold. The type is {@code precondition-failed}. */
 public final class ConditionFailedException extends NotDoneException {
     private static final long serialVersionUID = 1;
-    private final transient FailedCondition condition;
+    private final transient @Nullable FailedCondition condition;
 
     /** Creates the failure of a single write, with the fields of the server's error. */
     public ConditionFailedException(String message, Map<String, Object> problem) {
@@ -14,7 +15,7 @@ public final class ConditionFailedException extends NotDoneException {
     }
 
     /** Creates the failure of a transaction. */
-    public ConditionFailedException(String message, Map<String, Object> problem, FailedCondition condition) {
+    public ConditionFailedException(String message, Map<String, Object> problem, @Nullable FailedCondition condition) {
         super("precondition-failed", message, problem);
         this.condition = condition;
     }

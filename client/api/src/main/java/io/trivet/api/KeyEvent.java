@@ -1,5 +1,7 @@
 package io.trivet.api;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * An event of a watch: the change of a key, or a change of the watch's own state.
  *
@@ -7,7 +9,8 @@ package io.trivet.api;
  * @param key the key that changed; null unless {@link #isChange()}
  * @param entry the key's new state; null unless the type is {@link Type#PUT}
  */
-public record KeyEvent(Type type, String key, KeyValue entry) {
+public record KeyEvent(
+        Type type, @Nullable String key, @Nullable KeyValue entry) {
     /** Returns whether this event is about a key. */
     public boolean isChange() {
         return key != null;

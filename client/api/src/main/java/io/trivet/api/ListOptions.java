@@ -2,19 +2,20 @@ package io.trivet.api;
 
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The options of a list. */
 public final class ListOptions {
-    private String after;
+    private @Nullable String after;
     private int limit = 100;
     private boolean values = true;
     private boolean onlyConflicts;
-    private String start;
-    private String end;
+    private @Nullable String start;
+    private @Nullable String end;
     private boolean reverse;
-    private String delimiter;
+    private @Nullable String delimiter;
     private boolean snapshot;
-    private Duration timeout;
+    private @Nullable Duration timeout;
 
     /** Creates the default options. */
     public ListOptions() {}
@@ -34,12 +35,12 @@ public final class ListOptions {
     }
 
     /** Returns the position of the page, or null for the first page. */
-    public String getAfter() {
+    public @Nullable String getAfter() {
         return after;
     }
 
     /** Continues a list with {@link KeyPage#next()} of the previous page. */
-    public ListOptions setAfter(String after) {
+    public ListOptions setAfter(@Nullable String after) {
         this.after = after;
         return this;
     }
@@ -78,17 +79,17 @@ public final class ListOptions {
     }
 
     /** Returns the lowest key, or null. */
-    public String getStart() {
+    public @Nullable String getStart() {
         return start;
     }
 
     /** Returns the key that all listed keys are below, or null. */
-    public String getEnd() {
+    public @Nullable String getEnd() {
         return end;
     }
 
     /** Lists only the keys from {@code start} and below {@code end}. Each is a whole key, or null for no bound. */
-    public ListOptions setRange(String start, String end) {
+    public ListOptions setRange(@Nullable String start, @Nullable String end) {
         this.start = start;
         this.end = end;
         return this;
@@ -106,12 +107,12 @@ public final class ListOptions {
     }
 
     /** Returns the text that ends the name of a folder, or null. */
-    public String getDelimiter() {
+    public @Nullable String getDelimiter() {
         return delimiter;
     }
 
     /** Replaces the keys that have this text after the prefix with their {@link KeyPage#folders()}. */
-    public ListOptions setDelimiter(String delimiter) {
+    public ListOptions setDelimiter(@Nullable String delimiter) {
         this.delimiter = delimiter;
         return this;
     }
@@ -134,12 +135,12 @@ public final class ListOptions {
     }
 
     /** Returns the timeout, or null for the client's timeout. */
-    public Duration getTimeout() {
+    public @Nullable Duration getTimeout() {
         return timeout;
     }
 
     /** Replaces the client's timeout for this call. */
-    public ListOptions setTimeout(Duration timeout) {
+    public ListOptions setTimeout(@Nullable Duration timeout) {
         this.timeout = timeout;
         return this;
     }

@@ -2,13 +2,14 @@ package io.trivet.api;
 
 import java.util.Collections;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A failed call. The subclass says whether data may have changed, and {@link #type()} says why the call failed. */
 public abstract sealed class TrivetException extends RuntimeException
         permits NotDoneException, OutcomeUnknownException {
     private static final long serialVersionUID = 1;
     private final String type;
-    private final transient Map<String, Object> problem;
+    private final transient @Nullable Map<String, Object> problem;
 
     TrivetException(String type, String message, Map<String, Object> problem) {
         super(message);
@@ -32,7 +33,7 @@ public abstract sealed class TrivetException extends RuntimeException
     }
 
     /** Returns all fields of the server's error, or an empty map if there is none. */
-    public Map<String, Object> problem() {
+    public Map<String, @Nullable Object> problem() {
         return problem == null ? Map.of() : Collections.unmodifiableMap(problem);
     }
 

@@ -2,19 +2,20 @@ package io.trivet.api;
 
 import java.time.Duration;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The options of a write. A condition that does not hold gives a {@link ConditionFailedException}. */
 public final class WriteOptions {
-    private String ifMatch;
-    private String ifNoneMatch;
-    private Duration ttl;
-    private Long min;
-    private Long max;
-    private String contentType;
+    private @Nullable String ifMatch;
+    private @Nullable String ifNoneMatch;
+    private @Nullable Duration ttl;
+    private @Nullable Long min;
+    private @Nullable Long max;
+    private @Nullable String contentType;
     private boolean acksAll;
-    private UUID idempotencyKey;
-    private CausalSession session;
-    private Duration timeout;
+    private @Nullable UUID idempotencyKey;
+    private @Nullable CausalSession session;
+    private @Nullable Duration timeout;
 
     /** Creates the default options. */
     public WriteOptions() {}
@@ -39,40 +40,40 @@ public final class WriteOptions {
     }
 
     /** Returns the required ETag, or null. */
-    public String getIfMatch() {
+    public @Nullable String getIfMatch() {
         return ifMatch;
     }
 
     /** Writes only if the key has this ETag. With {@code *}, writes only if the key exists. */
-    public WriteOptions setIfMatch(String ifMatch) {
+    public WriteOptions setIfMatch(@Nullable String ifMatch) {
         this.ifMatch = ifMatch;
         return this;
     }
 
     /** Returns the excluded ETag, or null. */
-    public String getIfNoneMatch() {
+    public @Nullable String getIfNoneMatch() {
         return ifNoneMatch;
     }
 
     /** Writes only if the key does not have this ETag. With {@code *}, writes only if the key is absent. */
-    public WriteOptions setIfNoneMatch(String ifNoneMatch) {
+    public WriteOptions setIfNoneMatch(@Nullable String ifNoneMatch) {
         this.ifNoneMatch = ifNoneMatch;
         return this;
     }
 
     /** Returns the time to live, or null. */
-    public Duration getTtl() {
+    public @Nullable Duration getTtl() {
         return ttl;
     }
 
     /** Lets the key expire after this time. An increment sets this expiry only if it creates the key. */
-    public WriteOptions setTtl(Duration ttl) {
+    public WriteOptions setTtl(@Nullable Duration ttl) {
         this.ttl = ttl;
         return this;
     }
 
     /** Returns the lower limit of an increment, or null. */
-    public Long getMin() {
+    public @Nullable Long getMin() {
         return min;
     }
 
@@ -83,7 +84,7 @@ public final class WriteOptions {
     }
 
     /** Returns the upper limit of an increment, or null. */
-    public Long getMax() {
+    public @Nullable Long getMax() {
         return max;
     }
 
@@ -94,12 +95,12 @@ public final class WriteOptions {
     }
 
     /** Returns the media type, or null for the default. */
-    public String getContentType() {
+    public @Nullable String getContentType() {
         return contentType;
     }
 
     /** Sets the media type that a put stores with the value. */
-    public WriteOptions setContentType(String contentType) {
+    public WriteOptions setContentType(@Nullable String contentType) {
         this.contentType = contentType;
         return this;
     }
@@ -119,7 +120,7 @@ public final class WriteOptions {
     }
 
     /** Returns the idempotency key, or null if the client creates one. */
-    public UUID getIdempotencyKey() {
+    public @Nullable UUID getIdempotencyKey() {
         return idempotencyKey;
     }
 
@@ -127,29 +128,29 @@ public final class WriteOptions {
      * Repeats an identical write after an {@link OutcomeUnknownException}, within 30 s of its first attempt. The
      * outcome stays unknown until a leader answers.
      */
-    public WriteOptions setIdempotencyKey(UUID idempotencyKey) {
+    public WriteOptions setIdempotencyKey(@Nullable UUID idempotencyKey) {
         this.idempotencyKey = idempotencyKey;
         return this;
     }
 
     /** Returns the causal session, or null. */
-    public CausalSession getSession() {
+    public @Nullable CausalSession getSession() {
         return session;
     }
 
     /** Makes the write part of a session across linked sites. Batches and transactions reject this option. */
-    public WriteOptions setSession(CausalSession session) {
+    public WriteOptions setSession(@Nullable CausalSession session) {
         this.session = session;
         return this;
     }
 
     /** Returns the timeout, or null for the client's timeout. */
-    public Duration getTimeout() {
+    public @Nullable Duration getTimeout() {
         return timeout;
     }
 
     /** Replaces the client's timeout for this call. */
-    public WriteOptions setTimeout(Duration timeout) {
+    public WriteOptions setTimeout(@Nullable Duration timeout) {
         this.timeout = timeout;
         return this;
     }

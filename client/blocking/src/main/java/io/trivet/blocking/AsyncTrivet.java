@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of {@link Trivet} without waiting. Futures complete on a thread for callbacks, where your code may block.
@@ -70,12 +71,12 @@ public final class AsyncTrivet {
     }
 
     /** Stores an object as JSON. See {@link JsonCodec}. */
-    public CompletableFuture<WriteResult> putJson(String key, Object value) {
+    public CompletableFuture<WriteResult> putJson(String key, @Nullable Object value) {
         return putJson(key, value, new WriteOptions());
     }
 
     /** Stores an object as JSON, with conditions or an expiry. */
-    public CompletableFuture<WriteResult> putJson(String key, Object value, WriteOptions options) {
+    public CompletableFuture<WriteResult> putJson(String key, @Nullable Object value, WriteOptions options) {
         return calls.putJson(key, value, options).toFuture();
     }
 
@@ -115,7 +116,7 @@ public final class AsyncTrivet {
     }
 
     /** Counts only the keys in a {@link ListOptions#setRange range}. */
-    public CompletableFuture<Long> count(String prefix, String start, String end) {
+    public CompletableFuture<Long> count(String prefix, @Nullable String start, @Nullable String end) {
         return calls.count(prefix, start, end).toFuture();
     }
 
@@ -125,7 +126,7 @@ public final class AsyncTrivet {
     }
 
     /** Deletes only the keys in a {@link ListOptions#setRange range}. */
-    public CompletableFuture<Long> deletePrefix(String prefix, String start, String end) {
+    public CompletableFuture<Long> deletePrefix(String prefix, @Nullable String start, @Nullable String end) {
         return calls.deletePrefix(prefix, start, end).toFuture();
     }
 
@@ -143,12 +144,14 @@ public final class AsyncTrivet {
     }
 
     /** Updates a value as {@link Trivet#update(String, Class, Function)} does. The function may block. */
-    public <T> CompletableFuture<T> update(String key, Class<T> type, Function<Optional<T>, T> change) {
+    public <T> CompletableFuture<@Nullable T> update(
+            String key, Class<T> type, Function<Optional<T>, @Nullable T> change) {
         return update(key, new JsonType<>(type), change);
     }
 
     /** Updates a value of a generic type. */
-    public <T> CompletableFuture<T> update(String key, JsonType<T> type, Function<Optional<T>, T> change) {
+    public <T> CompletableFuture<@Nullable T> update(
+            String key, JsonType<T> type, Function<Optional<T>, @Nullable T> change) {
         return map(updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)), values -> values.get(key));
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the Vert.x client on one event loop of its own, and keeps the application's code off that loop. */
 final class BlockingRuntime {
@@ -32,7 +33,7 @@ final class BlockingRuntime {
     });
 
     /** @param tokenSupplier null for a fixed token or none */
-    BlockingRuntime(TrivetClientOptions options, Supplier<String> tokenSupplier, CallObserver observer) {
+    BlockingRuntime(TrivetClientOptions options, @Nullable Supplier<String> tokenSupplier, CallObserver observer) {
         this.observer = observer;
         VertxOptions oneLoop = new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true);
         oneLoop.getFileSystemOptions().setClassPathResolvingEnabled(false);

@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects conditions and operations on up to 128 keys. If all conditions hold, all operations take effect at one
@@ -95,12 +96,12 @@ public final class BlockingTransaction {
     }
 
     /** Adds a write of an object as JSON. See {@link JsonCodec}. */
-    public BlockingTransaction putJson(String key, Object value) {
+    public BlockingTransaction putJson(String key, @Nullable Object value) {
         return putJson(key, value, new WriteOptions());
     }
 
     /** Adds a write of an object as JSON, with the options {@code ttl} and {@code contentType}. */
-    public BlockingTransaction putJson(String key, Object value, WriteOptions options) {
+    public BlockingTransaction putJson(String key, @Nullable Object value, WriteOptions options) {
         return put(key, calls.encode(key, value), KeyCalls.forJson(options));
     }
 

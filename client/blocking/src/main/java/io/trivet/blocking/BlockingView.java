@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A local copy of the keys under a prefix, which stays current. You can use it from any thread. A key never goes back
@@ -50,7 +51,7 @@ public final class BlockingView implements AutoCloseable {
     }
 
     /** Succeeds after the close. Fails on denied access, or if the keys exceed the {@link ViewOptions}. */
-    public CompletableFuture<Void> ended() {
+    public CompletableFuture<@Nullable Void> ended() {
         return subscription.ended();
     }
 

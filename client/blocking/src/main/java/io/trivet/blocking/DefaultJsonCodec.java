@@ -6,21 +6,22 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /** Ignores unknown fields, so that an older version of an application can read what a newer one has written. */
 final class DefaultJsonCodec implements JsonCodec {
     @Override
-    public byte[] write(Object value) throws IOException {
+    public byte[] write(@Nullable Object value) throws IOException {
         return Lazy.MAPPER.writeValueAsBytes(value);
     }
 
     @Override
-    public <T> T read(byte[] json, Class<T> type) throws IOException {
+    public <T> @Nullable T read(byte[] json, Class<T> type) throws IOException {
         return Lazy.MAPPER.readValue(json, type);
     }
 
     @Override
-    public Object readGeneric(byte[] json, Type type) throws IOException {
+    public @Nullable Object readGeneric(byte[] json, Type type) throws IOException {
         return Lazy.MAPPER.readValue(json, Lazy.MAPPER.constructType(type));
     }
 

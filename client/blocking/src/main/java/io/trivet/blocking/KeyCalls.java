@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the calls for keys. {@link Trivet} waits for them, and {@link AsyncTrivet} turns them into futures. */
 record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
@@ -43,7 +44,7 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
         return runtime.start("put", key, client -> client.put(key, Buffer.buffer(value), options));
     }
 
-    PendingCall<WriteResult> putJson(String key, Object value, WriteOptions options) {
+    PendingCall<WriteResult> putJson(String key, @Nullable Object value, WriteOptions options) {
         return put(key, encode(key, value), forJson(options));
     }
 
@@ -52,7 +53,7 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
                 .setContentType(Objects.requireNonNullElse(options.getContentType(), "application/json"));
     }
 
-    byte[] encode(String key, Object value) {
+    byte[] encode(String key, @Nullable Object value) {
         try {
             return json.write(value);
         } catch (IOException failure) {
@@ -61,12 +62,12 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
         }
     }
 
-    <T> T parse(KeyValue entry, JsonType<T> type) {
+    <T> @Nullable T parse(KeyValue entry, JsonType<T> type) {
         return parse("'" + entry.key() + "'", entry.value(), type);
     }
 
     @SuppressWarnings("unchecked")
-    <T> T parse(String subject, byte[] value, JsonType<T> as) {
+    <T> @Nullable T parse(String subject, byte[] value, JsonType<T> as) {
         try {
             return (T) (as.type instanceof Class<?> plain ? json.read(value, plain) : json.readGeneric(value, as.type));
         } catch (IOException failure) {
@@ -103,11 +104,11 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
         return runtime.start("list", prefix, client -> client.list(prefix, options));
     }
 
-    PendingCall<Long> count(String prefix, String start, String end) {
+    PendingCall<Long> count(String prefix, @Nullable String start, @Nullable String end) {
         return runtime.start("count", prefix, client -> client.count(prefix, start, end));
     }
 
-    PendingCall<Long> deletePrefix(String prefix, String start, String end) {
+    PendingCall<Long> deletePrefix(String prefix, @Nullable String start, @Nullable String end) {
         return runtime.start("delete-prefix", prefix, client -> client.deletePrefix(prefix, start, end));
     }
 }

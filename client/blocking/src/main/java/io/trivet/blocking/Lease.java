@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock, permit, leadership or owned key. The client renews the lease until you close it, whatever your threads do.
@@ -57,7 +58,7 @@ public final class Lease implements AutoCloseable {
     }
 
     /** Releases the lock without waiting. If the future fails, the lock becomes free when the lease expires. */
-    public CompletableFuture<Void> releaseAsync() {
+    public CompletableFuture<@Nullable Void> releaseAsync() {
         return release().toFuture();
     }
 

@@ -2,13 +2,14 @@ package io.trivet.blocking;
 
 import io.vertx.core.Future;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A running watch or observation. It moves to another node by itself, until you close it or its client. */
 public final class Subscription implements AutoCloseable {
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
-    Subscription(BlockingRuntime runtime, Future<Void> end, Runnable close) {
+    Subscription(BlockingRuntime runtime, Future<@Nullable Void> end, Runnable close) {
         onClose(close);
         end.onComplete(over -> runtime.runCallback(() -> {
             if (over.succeeded()) {
@@ -26,7 +27,7 @@ public final class Subscription implements AutoCloseable {
     }
 
     /** Succeeds after the close. Fails if the subscription cannot go on, for example because your token is revoked. */
-    public CompletableFuture<Void> ended() {
+    public CompletableFuture<@Nullable Void> ended() {
         return ended.copy();
     }
 

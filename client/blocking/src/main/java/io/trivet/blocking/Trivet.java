@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of a Trivet cluster with plain, blocking methods. Create one, share it between threads, and close it at the
@@ -102,12 +103,12 @@ public final class Trivet implements AutoCloseable {
     }
 
     /** Stores an object as JSON. See {@link JsonCodec}. */
-    public WriteResult putJson(String key, Object value) {
+    public WriteResult putJson(String key, @Nullable Object value) {
         return putJson(key, value, new WriteOptions());
     }
 
     /** Stores an object as JSON, with conditions or an expiry. */
-    public WriteResult putJson(String key, Object value, WriteOptions options) {
+    public WriteResult putJson(String key, @Nullable Object value, WriteOptions options) {
         return calls.putJson(key, value, options).await();
     }
 
@@ -157,7 +158,7 @@ public final class Trivet implements AutoCloseable {
     }
 
     /** Counts only the keys in a {@link ListOptions#setRange range}. */
-    public long count(String prefix, String start, String end) {
+    public long count(String prefix, @Nullable String start, @Nullable String end) {
         return calls.count(prefix, start, end).await();
     }
 
@@ -167,7 +168,7 @@ public final class Trivet implements AutoCloseable {
     }
 
     /** Deletes only the keys in a {@link ListOptions#setRange range}. */
-    public long deletePrefix(String prefix, String start, String end) {
+    public long deletePrefix(String prefix, @Nullable String start, @Nullable String end) {
         return calls.deletePrefix(prefix, start, end).await();
     }
 
@@ -190,12 +191,12 @@ public final class Trivet implements AutoCloseable {
      * Stores and returns the function's result for a JSON value that does not expire. Null deletes the key.
      * The function runs again after a conflict, so it must have no side effects.
      */
-    public <T> T update(String key, Class<T> type, Function<Optional<T>, T> change) {
+    public <T> @Nullable T update(String key, Class<T> type, Function<Optional<T>, @Nullable T> change) {
         return update(key, new JsonType<>(type), change);
     }
 
     /** Updates a value of a generic type. */
-    public <T> T update(String key, JsonType<T> type, Function<Optional<T>, T> change) {
+    public <T> @Nullable T update(String key, JsonType<T> type, Function<Optional<T>, @Nullable T> change) {
         return updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)).get(key);
     }
 
@@ -215,17 +216,17 @@ public final class Trivet implements AutoCloseable {
     }
 
     /** Converts a value from a read, a list or a watch. Other content gives an {@link IllegalArgumentException}. */
-    public <T> T parseJson(KeyValue entry, Class<T> type) {
+    public <T> @Nullable T parseJson(KeyValue entry, Class<T> type) {
         return parseJson(entry, new JsonType<>(type));
     }
 
     /** Converts a value to a generic type. */
-    public <T> T parseJson(KeyValue entry, JsonType<T> type) {
+    public <T> @Nullable T parseJson(KeyValue entry, JsonType<T> type) {
         return calls.parse(entry, type);
     }
 
     /** Converts one of a key's {@link #versions}. Other content gives an {@link IllegalArgumentException}. */
-    public <T> T parseJson(KeyVersions.Version version, Class<T> type) {
+    public <T> @Nullable T parseJson(KeyVersions.Version version, Class<T> type) {
         return calls.parse("the site " + version.site(), version.value(), new JsonType<>(type));
     }
 
@@ -315,7 +316,7 @@ public final class Trivet implements AutoCloseable {
     }
 
     /** Returns the response of {@code GET /v1/cluster}, with maps and lists for the objects and arrays of its JSON. */
-    public Map<String, Object> clusterStatus() {
+    public Map<String, @Nullable Object> clusterStatus() {
         return runtime.await("cluster", "", runtime.client().admin().cluster()).getMap();
     }
 

@@ -5,11 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the options of a {@link Trivet} client. */
 public final class TrivetBuilder {
     private final TrivetClientOptions options = new TrivetClientOptions();
-    private Supplier<String> tokenSupplier;
+    private @Nullable Supplier<String> tokenSupplier;
     private JsonCodec json = new DefaultJsonCodec();
     private CallObserver observer = (operation, outcome, time) -> {};
 
@@ -18,13 +19,13 @@ public final class TrivetBuilder {
     }
 
     /** Sets the token. Null means no token. */
-    public TrivetBuilder token(String token) {
+    public TrivetBuilder token(@Nullable String token) {
         options.setToken(token);
         return this;
     }
 
     /** Sets the source of a token that changes. The client asks it for every call, so it should cache the token. */
-    public TrivetBuilder tokenSupplier(Supplier<String> supplier) {
+    public TrivetBuilder tokenSupplier(@Nullable Supplier<String> supplier) {
         tokenSupplier = supplier;
         return this;
     }
@@ -42,13 +43,13 @@ public final class TrivetBuilder {
     }
 
     /** Trusts the authorities in this PEM file. Null means the JVM's trust store. */
-    public TrivetBuilder caPath(String caPath) {
+    public TrivetBuilder caPath(@Nullable String caPath) {
         options.setCaPath(caPath);
         return this;
     }
 
     /** Presents the certificate in these PEM files. */
-    public TrivetBuilder clientCertificate(String certPath, String keyPath) {
+    public TrivetBuilder clientCertificate(@Nullable String certPath, @Nullable String keyPath) {
         options.setCertPath(certPath).setKeyPath(keyPath);
         return this;
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects operations and sends them together. <b>A batch is not a transaction.</b> Each operation has its own future,
@@ -38,7 +39,8 @@ public interface Batch {
      * @param version the new version, unless the key's next version is higher
      * @param expiresAt null if the key never expires
      */
-    Future<WriteResult> restore(String key, Buffer value, long version, Instant expiresAt, WriteOptions options);
+    Future<WriteResult> restore(
+            String key, Buffer value, long version, @Nullable Instant expiresAt, WriteOptions options);
 
     /** Adds a deletion, whose result says whether the key existed. */
     default Future<Boolean> delete(String key) {

@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.NavigableMap;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A local copy of the keys under a prefix, which stays current. You can use it from any thread.
@@ -39,7 +40,7 @@ public interface KeyView {
      * Succeeds when the view or its client is closed. Fails with a {@link NotDoneException} on denied access, on events
      * that stay unreadable, or with the type {@code view-too-large} if the keys exceed the {@link ViewOptions}.
      */
-    Future<Void> ended();
+    Future<@Nullable Void> ended();
 
     /** Stops updating the view. A view that a verticle starts is closed with that verticle. */
     void close();

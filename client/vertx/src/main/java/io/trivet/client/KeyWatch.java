@@ -4,6 +4,7 @@ import io.trivet.api.KeyEvent;
 import io.trivet.api.NotDoneException;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of the keys under a prefix. The watch resumes at another node until you close it.
@@ -17,15 +18,15 @@ import io.vertx.core.streams.ReadStream;
 public interface KeyWatch extends ReadStream<KeyEvent> {
     /** Sets the handler for events. Events wait until a handler is set. */
     @Override
-    KeyWatch handler(Handler<KeyEvent> handler);
+    KeyWatch handler(@Nullable Handler<KeyEvent> handler);
 
     /** Sets the handler for a failure that ends the watch, such as a {@link NotDoneException} for a revoked token. */
     @Override
-    KeyWatch exceptionHandler(Handler<Throwable> handler);
+    KeyWatch exceptionHandler(@Nullable Handler<Throwable> handler);
 
     /** Sets the handler that runs when the watch or its client is closed. */
     @Override
-    KeyWatch endHandler(Handler<Void> handler);
+    KeyWatch endHandler(@Nullable Handler<@Nullable Void> handler);
 
     /** Ends the watch and drops waiting events. A watch that a verticle starts is closed with that verticle. */
     void close();

@@ -3,6 +3,7 @@ package io.trivet.client;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses one leader among the instances of your application. Candidates lead in the order of their arrival. */
 public interface LeaderElection {
@@ -25,7 +26,7 @@ public interface LeaderElection {
     /** A running {@link #observe}. */
     interface Observation {
         /** Succeeds when you close the observation or the client. Fails if your user loses access. */
-        Future<Void> ended();
+        Future<@Nullable Void> ended();
 
         /** Stops the reports. */
         void close();

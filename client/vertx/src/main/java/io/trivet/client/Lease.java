@@ -4,6 +4,7 @@ import io.trivet.api.LockStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock, permit, leadership or owned key that you hold. The client renews the lease until you release it.
@@ -37,5 +38,5 @@ public interface Lease {
      * Ends the lease, and never affects a later holder. You can call this method again, or after a loss. If the future
      * fails, the lock becomes free when the lease expires.
      */
-    Future<Void> release();
+    Future<@Nullable Void> release();
 }

@@ -1,6 +1,7 @@
 package io.trivet.client;
 
 import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
 
 /** A wait for a lock, a permit or a leadership. */
 public interface LockRequest {
@@ -8,5 +9,5 @@ public interface LockRequest {
     Future<Lease> lease();
 
     /** Leaves the queue, or releases the lease if it was already granted. */
-    Future<Void> cancel();
+    Future<@Nullable Void> cancel();
 }

@@ -4,6 +4,7 @@ import io.trivet.api.ClusterStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster's status and the admin commands. Results are the JSON objects that {@code /openapi.yaml} describes.
@@ -39,7 +40,7 @@ public interface TrivetAdmin {
      * @param state {@code moving}, {@code under_replicated}, {@code unavailable}, or null for all partitions
      * @param after the field {@code next} of the previous page, or null for the first page
      */
-    Future<JsonObject> partitions(String state, String after);
+    Future<JsonObject> partitions(@Nullable String state, @Nullable String after);
 
     /** Returns the partition, replicas and leader of a key. */
     Future<JsonObject> mapping(String key);
@@ -56,7 +57,7 @@ public interface TrivetAdmin {
      *
      * @param users like the field {@code cluster} of {@link #users()}
      */
-    Future<Void> replaceUsers(JsonObject users, long version);
+    Future<@Nullable Void> replaceUsers(JsonObject users, long version);
 
     /** Moves all replicas away from a worker. */
     Future<JsonObject> drain(String worker);
@@ -82,7 +83,7 @@ public interface TrivetAdmin {
      * @param confirm the cluster id; with null, the call fails with the type {@code not-confirmed}, and the
      *     problem's field {@code risk} describes the loss
      */
-    Future<JsonObject> recover(List<String> lostWorkers, String confirm);
+    Future<JsonObject> recover(List<String> lostWorkers, @Nullable String confirm);
 
     /**
      * Starts a backup of the keys with this prefix at one node. After a failure, another call tries another node. The
@@ -91,7 +92,7 @@ public interface TrivetAdmin {
     Future<BackupDownload> backup(String prefix);
 
     /** Tells the cluster that a backup of all keys is stored, so that monitoring knows the age of the last backup. */
-    Future<Void> reportBackup();
+    Future<@Nullable Void> reportBackup();
 
     /** Raises all future fencing numbers above those of any earlier cluster. This call may take 30 s. */
     Future<JsonObject> prepareRestore();
@@ -100,7 +101,7 @@ public interface TrivetAdmin {
     Future<JsonObject> prepareRestore(int planVersion);
 
     /** Prepares the node at this URL for a restart. The URL must be one of the client's addresses. */
-    Future<Void> leave(String address);
+    Future<@Nullable Void> leave(String address);
 
     /** Returns this site's plan and the state of its links. Without a plan, the field {@code state} is {@code none}. */
     Future<JsonObject> sites();
@@ -114,7 +115,7 @@ public interface TrivetAdmin {
      * @param keepKeys whether to share existing keys in a newly shared prefix; otherwise such keys fail the call with
      *     the type {@code plan-refused}
      */
-    Future<JsonObject> applySitePlan(JsonObject plan, String site, boolean keepKeys);
+    Future<JsonObject> applySitePlan(JsonObject plan, @Nullable String site, boolean keepKeys);
 
     /** Ends all sharing at this site, and returns its status. The site keeps its keys as ordinary keys. */
     Future<JsonObject> leaveSites();

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of a Trivet cluster. It sends each operation to the leader of its key, and retries at other nodes.
@@ -118,7 +119,7 @@ public interface TrivetClient {
      * Stores and returns the function's result for a JSON value that does not expire. Null deletes the key.
      * The function runs again after a conflict, so it must have no side effects.
      */
-    default <T> Future<T> update(String key, Class<T> type, Function<Optional<T>, T> change) {
+    default <T> Future<@Nullable T> update(String key, Class<T> type, Function<Optional<T>, @Nullable T> change) {
         return updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)).map(values -> values.get(key));
     }
 
@@ -163,7 +164,7 @@ public interface TrivetClient {
     }
 
     /** Counts only the keys in a {@link ListOptions#setRange range}. */
-    Future<Long> count(String prefix, String start, String end);
+    Future<Long> count(String prefix, @Nullable String start, @Nullable String end);
 
     /**
      * Deletes the keys that start with the prefix, one by one. Keys that others write meanwhile may stay. After an
@@ -177,7 +178,7 @@ public interface TrivetClient {
     }
 
     /** Deletes only the keys in a {@link ListOptions#setRange range}. */
-    Future<Long> deletePrefix(String prefix, String start, String end);
+    Future<Long> deletePrefix(String prefix, @Nullable String start, @Nullable String end);
 
     /** Watches the keys that start with the prefix, with their values. */
     default Future<KeyWatch> watch(String prefix) {
@@ -239,5 +240,5 @@ public interface TrivetClient {
      * Releases all locks and owned keys within the timeout, and closes all connections. Calls in progress fail with the
      * type {@code closed}, as not done or unknown.
      */
-    Future<Void> close();
+    Future<@Nullable Void> close();
 }

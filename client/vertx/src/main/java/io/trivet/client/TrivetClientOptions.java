@@ -9,18 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link TrivetClient}. The client copies and checks them when you create it. */
 public final class TrivetClientOptions {
     private List<String> addresses = List.of();
     private boolean loadBalancer;
     private Duration timeout = Duration.ofSeconds(5);
-    private String token;
-    private Supplier<Future<String>> tokenSupplier;
-    private String caPath;
-    private String certPath;
-    private String keyPath;
-    private ClientSSLOptions sslOptions;
+    private @Nullable String token;
+    private @Nullable Supplier<Future<String>> tokenSupplier;
+    private @Nullable String caPath;
+    private @Nullable String certPath;
+    private @Nullable String keyPath;
+    private @Nullable ClientSSLOptions sslOptions;
     private int maxConnections = 256;
     private int maxPendingCalls = 10_000;
     private int maxPendingBytes = 64 << 20;
@@ -148,18 +149,18 @@ public final class TrivetClientOptions {
     }
 
     /** Returns the bearer token, or null. */
-    public String getToken() {
+    public @Nullable String getToken() {
         return token;
     }
 
     /** Sets the bearer token. */
-    public TrivetClientOptions setToken(String token) {
+    public TrivetClientOptions setToken(@Nullable String token) {
         this.token = token;
         return this;
     }
 
     /** Returns the source of bearer tokens, or null. */
-    public Supplier<Future<String>> getTokenSupplier() {
+    public @Nullable Supplier<Future<String>> getTokenSupplier() {
         return tokenSupplier;
     }
 
@@ -167,51 +168,51 @@ public final class TrivetClientOptions {
      * Sets the source of a token that changes. The client asks it for every call, so it should cache the token. It runs
      * on an event loop and must not block.
      */
-    public TrivetClientOptions setTokenSupplier(Supplier<Future<String>> tokenSupplier) {
+    public TrivetClientOptions setTokenSupplier(@Nullable Supplier<Future<String>> tokenSupplier) {
         this.tokenSupplier = tokenSupplier;
         return this;
     }
 
     /** Returns the file of trusted certificates, or null. */
-    public String getCaPath() {
+    public @Nullable String getCaPath() {
         return caPath;
     }
 
     /** Trusts the certificates in this PEM file instead of the JVM's trust store. */
-    public TrivetClientOptions setCaPath(String caPath) {
+    public TrivetClientOptions setCaPath(@Nullable String caPath) {
         this.caPath = caPath;
         return this;
     }
 
     /** Returns the client certificate's file, or null. */
-    public String getCertPath() {
+    public @Nullable String getCertPath() {
         return certPath;
     }
 
     /** Sets the PEM file of the client certificate. Requires {@link #setKeyPath}. */
-    public TrivetClientOptions setCertPath(String certPath) {
+    public TrivetClientOptions setCertPath(@Nullable String certPath) {
         this.certPath = certPath;
         return this;
     }
 
     /** Returns the private key's file, or null. */
-    public String getKeyPath() {
+    public @Nullable String getKeyPath() {
         return keyPath;
     }
 
     /** Sets the PEM file of the client certificate's private key. */
-    public TrivetClientOptions setKeyPath(String keyPath) {
+    public TrivetClientOptions setKeyPath(@Nullable String keyPath) {
         this.keyPath = keyPath;
         return this;
     }
 
     /** Returns further TLS options, or null. */
-    public ClientSSLOptions getSslOptions() {
+    public @Nullable ClientSSLOptions getSslOptions() {
         return sslOptions;
     }
 
     /** Sets further TLS options, such as key stores. The PEM files take precedence. This option has no JSON form. */
-    public TrivetClientOptions setSslOptions(ClientSSLOptions sslOptions) {
+    public TrivetClientOptions setSslOptions(@Nullable ClientSSLOptions sslOptions) {
         this.sslOptions = sslOptions;
         return this;
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock or a semaphore that all clients of a cluster share. Waiters are served in the order of their arrival.
@@ -43,7 +44,7 @@ public interface TrivetLock {
      * Acquires the lock, runs the work, and releases the lock when the work's future completes. The result is the
      * work's result, even if the lease was lost or the release failed.
      */
-    default <T> Future<T> withLock(Duration maxWait, Function<Lease, Future<T>> work) {
+    default <T extends @Nullable Object> Future<T> withLock(Duration maxWait, Function<Lease, Future<T>> work) {
         return acquire(maxWait)
                 .compose(lease -> Future.succeededFuture(lease).compose(work).eventually(lease::release));
     }

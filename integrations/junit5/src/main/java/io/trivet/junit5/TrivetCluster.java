@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A real cluster on this machine. Each node is a process, and each worker has a PostgreSQL server. The workers are
@@ -23,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  * <p>This class does not need JUnit. Its methods block, so do not call them on an event loop. They throw {@link
  * IllegalStateException} if the cluster fails. The cluster ends with this JVM at the latest.
  */
+@NullMarked
 public final class TrivetCluster implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 60;
 
@@ -37,7 +40,7 @@ public final class TrivetCluster implements AutoCloseable {
     private final Optional<String> token;
 
     /** Created on demand, because the tests of a Spring application have no Vert.x. */
-    private Vertx vertx;
+    private @Nullable Vertx vertx;
 
     private TrivetCluster(ClusterProcess process, Map<String, String> options) {
         this.process = process;
@@ -218,7 +221,7 @@ public final class TrivetCluster implements AutoCloseable {
     }
 
     /** Returns null if the node lacks the field. */
-    private String describe(String node, String field) {
+    private @Nullable String describe(String node, String field) {
         if (!nodes.containsKey(node + ".url")) {
             throw new IllegalArgumentException(
                     "Unknown node '" + node + "'. This cluster has " + String.join(", ", namesStartingWith("")) + ".");

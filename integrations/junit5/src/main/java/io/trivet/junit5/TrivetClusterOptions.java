@@ -4,8 +4,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** The size and the settings of a {@link TrivetCluster}. The default is a single worker. */
+@NullMarked
 public final class TrivetClusterOptions {
     private static final int MAX_WORKERS = 9;
     private static final int MAX_CONTROLLERS = 3;

@@ -3,8 +3,10 @@ package io.trivet.shareddata;
 import io.trivet.client.Lease;
 import io.vertx.core.shareddata.Lock;
 import java.lang.System.Logger.Level;
+import org.jspecify.annotations.NullMarked;
 
 /** A lock from {@code vertx.sharedData()}. The interface of Vert.x cannot report a lost lock, so this class logs it. */
+@NullMarked
 public final class LeasedLock implements Lock {
     private static final System.Logger LOG = System.getLogger(LeasedLock.class.getName());
 

@@ -4,8 +4,10 @@ import io.trivet.api.LockOptions;
 import java.io.ObjectInputFilter;
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
 
 /** The options of a {@link TrivetClusterManager}, besides those of its client. */
+@NullMarked
 public final class SharedDataOptions {
     private String prefix = "vertx/";
     private Duration lease = new LockOptions().getLease();

@@ -17,11 +17,13 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 import net.javacrumbs.shedlock.support.Utils;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A ShedLock provider with one expiring key for each lock. Calls block for at most the client's timeout. They throw
  * {@link LockException} if Trivet fails, and the job does not run.
  */
+@NullMarked
 public final class TrivetLockProvider implements ExtensibleLockProvider {
     private final AsyncTrivet client;
     private final String prefix;

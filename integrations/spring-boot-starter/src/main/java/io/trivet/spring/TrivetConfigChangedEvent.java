@@ -1,6 +1,7 @@
 package io.trivet.spring;
 
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Imported properties have changed. The environment and the mutable {@code @ConfigurationProperties} beans have their
@@ -8,4 +9,5 @@ import java.util.Set;
  *
  * @param names the properties that are new, changed or gone
  */
+@NullMarked
 public record TrivetConfigChangedEvent(Set<String> names) {}

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -22,14 +24,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param shedlockPrefix the prefix of ShedLock's keys
  */
 @ConfigurationProperties("trivet")
+@NullMarked
 public record TrivetProperties(
         @DefaultValue("http://localhost:8000") List<String> url,
-        String token,
+        @Nullable String token,
         @DefaultValue("5s") Duration timeout,
         boolean loadBalancer,
-        String cacert,
-        String cert,
-        String key,
+        @Nullable String cacert,
+        @Nullable String cert,
+        @Nullable String key,
         @DefaultValue("shedlock/") String shedlockPrefix) {
     private static final String FILE = "file:";
 

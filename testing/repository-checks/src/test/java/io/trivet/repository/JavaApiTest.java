@@ -43,6 +43,9 @@ final class JavaApiTest {
     private static final Pattern OBJECT_METHOD =
             Pattern.compile("toString\\(\\)|hashCode\\(\\)|equals\\(java.lang.Object\\)");
 
+    /** This annotation is not part of a signature, and JDKs print it in different places. */
+    private static final String NULLABLE = "@org.jspecify.annotations.Nullable ";
+
     private final Set<String> facts = new HashSet<>();
 
     @Test
@@ -135,6 +138,7 @@ final class JavaApiTest {
         return element.getTypeParameters().stream()
                 .map(parameter -> "<" + parameter + " extends " + parameter.getBounds() + ">")
                 .collect(Collectors.joining())
+                .replace(NULLABLE, "")
                 .replace(" extends java.lang.Object", "");
     }
 
@@ -144,7 +148,7 @@ final class JavaApiTest {
     }
 
     private void add(String fact) {
-        facts.add(shorten(fact));
+        facts.add(shorten(fact.replace(NULLABLE, "")));
     }
 
     private static String shorten(CharSequence text) {
