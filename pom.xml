@@ -97,6 +97,7 @@
 
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <flatten-maven-plugin.version>1.10.1</flatten-maven-plugin.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jdeb.version>1.15</jdeb.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
@@ -124,6 +125,8 @@
     <tests.quickForks>1</tests.quickForks>
     <!-- Many tests log failures that they cause on purpose. Their output is in target/*-reports. -->
     <tests.hideOutput>true</tests.hideOutput>
+    <!-- The profile "coverage" puts its agent here. -->
+    <tests.agent/>
     <tests.skipQuick>false</tests.skipQuick>
     <excludedGroups>long</excludedGroups>
     <!-- The SBOM takes several seconds. SECURITY.md has the command that writes it. -->
@@ -350,7 +353,7 @@
             <skip>${tests.skipQuick}</skip>
             <!-- Every module starts new JVMs, and these options shorten their start. -->
             <argLine>-XX:+UseSerialGC -Xmn32m -XX:-UsePerfData -XX:CompileThresholdScaling=3
-              -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+              -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote @{tests.agent}</argLine>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
@@ -577,6 +580,79 @@
         <tests.java>-XX:TieredStopAtLevel=4</tests.java>
         <excludedGroups>none</excludedGroups>
       </properties>
+    </profile>
+
+    <!-- Records which code the tests execute: testing/coverage -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <!-- All modules append to one file, because many tests run the code of other modules. -->
+              <destFile>${maven.multiModuleProjectDirectory}/target/coverage/jacoco.exec</destFile>
+              <includes>io.trivet.*</includes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>quick-tests</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>tests.agent</propertyName>
+                </configuration>
+              </execution>
+              <execution>
+                <id>slow-tests</id>
+                <goals>
+                  <goal>prepare-agent-integration</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- JaCoCo's own goal for such a report needs a further module that lists all others. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.jacoco</groupId>
+                <artifactId>org.jacoco.ant</artifactId>
+                <version>${jacoco.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>coverage</id>
+                <configuration>
+                  <target>
+                    <taskdef name="report" classname="org.jacoco.ant.ReportTask"/>
+                    <report>
+                      <executiondata>
+                        <file file="target/coverage/jacoco.exec"/>
+                      </executiondata>
+                      <structure name="Trivet">
+                        <classfiles>
+                          <fileset dir="." includes="**/target/classes/**/*.class" excludes="examples/ target/ testing/"/>
+                        </classfiles>
+                        <sourcefiles encoding="UTF-8">
+                          <dirset dir="." includes="**/src/main/java" excludes="**/target/"/>
+                        </sourcefiles>
+                      </structure>
+                      <html destdir="target/coverage"/>
+                      <xml destfile="target/coverage/jacoco.xml"/>
+                    </report>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Builds everything that gets published into target/release, without tests: ./mvnw -Prelease package -->
