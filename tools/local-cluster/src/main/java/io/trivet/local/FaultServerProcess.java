@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.DecodeException;
@@ -81,7 +82,7 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
                         List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off", "-Dtrivet.archive=" + file)));
         Optional.ofNullable(System.getProperty(NodeCommandLine.OPTIONS_PROPERTY))
                 .ifPresent(file -> command.add("-D" + NodeCommandLine.OPTIONS_PROPERTY + "=" + file));
-        command.add("-Dtrivet.command=" + LocalCli.programName());
+        command.add("-Dtrivet.command=" + CliSupport.programName());
         command.addAll(
                 List.of("-cp", jvm.classPath(), MAIN_CLASS, settingsFile().toString()));
         return command;

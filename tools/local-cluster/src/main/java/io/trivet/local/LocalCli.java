@@ -32,11 +32,7 @@ public final class LocalCli {
     public static void main(String[] arguments) {
         CliRuntime.configureLibraries();
         CliSupport.runAndExit(cancellation -> run(
-                programName(), List.of(arguments), Terminal.standard(), cancellation, NodeCommandLine.ofThisProcess()));
-    }
-
-    public static String programName() {
-        return CliSupport.programName("deploy/local");
+                CliSupport.programName(), List.of(arguments), Terminal.standard(), cancellation, NodeCommandLine.ofThisProcess()));
     }
 
     /** Runs a command in this JVM. Ctrl-C does not cancel it, so callers can use it while they clean up. */

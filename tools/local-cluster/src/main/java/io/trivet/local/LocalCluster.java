@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
@@ -47,7 +48,7 @@ public final class LocalCluster {
         this.spec = spec;
         this.security = new LocalSecurity(directory, spec.tls());
         this.faultServer = new FaultServerProcess(directory, spec);
-        this.consoleCommand = LocalCli.programName() + directory.dataOption();
+        this.consoleCommand = CliSupport.programName() + directory.dataOption();
         for (NodeSpec node : spec.nodes()) {
             if (node.isWorker()) {
                 postgresByWorker.put(node.name(), PostgresProcess.of(directory, node, postgresSettings));

@@ -4,6 +4,7 @@ import io.trivet.local.LocalCli;
 import io.trivet.local.LocalCluster;
 import io.trivet.local.LocalLink;
 import io.trivet.local.tools.Cancellation;
+import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonArray;
@@ -57,11 +58,11 @@ final class FaultActions {
         List<String> arguments = new ArrayList<>(List.of("--data", dataDirectory.toString(), action.command()));
         action.name().ifPresent(arguments::add);
         record(action, "begun");
-        LocalCli.Result result = LocalCli.runCaptured(LocalCli.programName(), arguments);
+        LocalCli.Result result = LocalCli.runCaptured(CliSupport.programName(), arguments);
         // Adding a worker holds the cluster's lock for a while. Other buttons wait instead of failing.
         for (int attempt = 1; attempt < MAX_ATTEMPTS && result.isBusy(); attempt++) {
             Cancellation.sleepUncancellably(RETRY_INTERVAL);
-            result = LocalCli.runCaptured(LocalCli.programName(), arguments);
+            result = LocalCli.runCaptured(CliSupport.programName(), arguments);
         }
         record(action, result.succeeded() ? "done" : "refused");
         return result;

@@ -9,8 +9,8 @@ public final class CliSupport {
     private CliSupport() {}
 
     /** Returns the path by which the user started the tool's script, for use in help and hints. */
-    public static String programName(String fallback) {
-        return System.getProperty("trivet.command", fallback);
+    public static String programName() {
+        return System.getProperty("trivet.command", "deploy/local");
     }
 
     /** Runs the command and exits the JVM with the code that it returns. */
