@@ -25,7 +25,6 @@ detect_cluster() {
 list_services() {
   local format
   format='{{index .Config.Labels "com.docker.compose.service"}} {{.State.Status}}{{len .NetworkSettings.Networks}} '
-  # shellcheck disable=SC2016
   format+='{{range .Config.Env}}{{$it := split . "="}}{{if eq (index $it 0) "TRIVET_PUBLIC_URL"}}{{index $it 1}}{{end}}{{end}}'
   docker ps -aq --filter "label=com.docker.compose.project=$project" | xargs docker inspect -f "$format" |
     sed -E 's/^([^ ]+) paused[0-9]/\1 paused/; t

@@ -1,5 +1,6 @@
 # Builds a module if its sources have changed. The scripts in deploy/ and testing/ source this file, after they have set
 # $root to the top of the source tree.
+# shellcheck shell=bash
 
 # Resolve symbolic links, because running processes are recognized by the path of their jar.
 root=$(cd "$root" && pwd -P)
@@ -31,7 +32,7 @@ find_java() {
 # is_built MODULE JAR FOLDER...: succeeds if no main source or pom in the folders is newer than the module's last build.
 # In a FOLDER that starts with "./", every file counts. Deleting a source updates its directory's timestamp.
 is_built() (
-  cd "$root"
+  cd "$root" || exit
   # Prefer the stamp: the jar's timestamp would hide edits made during the build. A plain Maven run leaves no stamp.
   last=$1/target/built
   [ -f "$last" ] || last=$2

@@ -1,4 +1,5 @@
 # Tests Consul's command line. Run it with "consul-test command-line".
+# shellcheck shell=bash disable=SC2154 # consul-test sets the variables.
 
 # hold WORKER_NUMBER LIMIT: takes the lock through this worker, and holds it until you delete the file holder-WORKER_NUMBER.
 hold() {
@@ -30,7 +31,8 @@ watched_values() {
 }
 
 use_prefix jobs/ CONSUL_HTTP_TOKEN
-export CONSUL_HTTP_ADDR=$(consul_url 2)
+CONSUL_HTTP_ADDR=$(consul_url 2)
+export CONSUL_HTTP_ADDR
 
 section 'a lock with one holder'
 check_lock 1

@@ -1,4 +1,5 @@
 # Tests OpenTofu's backend "consul". Run it with "consul-test opentofu".
+# shellcheck shell=bash
 
 # tofu_at WORKER_NUMBER ARGUMENT...
 tofu_at() {

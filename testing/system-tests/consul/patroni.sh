@@ -1,4 +1,5 @@
 # Tests three members of Patroni, behind the load balancer. Run it with "consul-test patroni".
+# shellcheck shell=bash disable=SC2154 # consul-test sets the variables.
 
 postgres_programs=$(pg_config --bindir)
 

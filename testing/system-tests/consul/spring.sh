@@ -1,4 +1,5 @@
 # Tests Spring Cloud Consul with the application in spring/. Run it with "consul-test spring".
+# shellcheck shell=bash disable=SC2154 # consul-test sets the variables.
 
 greetings() {
   sed -n 's/^Greeting: //p' shop.out | paste -s -d ' '

@@ -1,4 +1,5 @@
 # Tests Traefik's provider "consul". Run it with "consul-test traefik".
+# shellcheck shell=bash disable=SC2154 # consul-test sets the variables.
 
 routers=traefik/http/routers
 # Traefik's service noop@internal answers with this status.
