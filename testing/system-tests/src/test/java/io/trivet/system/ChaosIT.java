@@ -3,7 +3,7 @@ package io.trivet.system;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.TestRun;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.simulation.mutant.SourcePatch;
 import io.trivet.system.chaos.ChaosMutant;
 import io.trivet.system.chaos.ChaosRun;

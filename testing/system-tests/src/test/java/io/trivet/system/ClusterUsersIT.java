@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.StoredToken;
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.attack.SecuredNode;
 import io.trivet.system.cluster.HostShell;

@@ -2,7 +2,7 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.cluster.ClockOffset;
 import io.trivet.system.cluster.LocalCliDriver;

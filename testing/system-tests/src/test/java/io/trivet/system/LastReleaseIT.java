@@ -8,7 +8,7 @@ import io.trivet.api.KeyValue;
 import io.trivet.client.KeyView;
 import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.Waits;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;

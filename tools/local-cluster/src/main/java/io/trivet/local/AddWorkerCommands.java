@@ -1,6 +1,11 @@
 package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.ManagedProcess;
+import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.UserError;
 import java.util.List;
 import java.util.function.Consumer;

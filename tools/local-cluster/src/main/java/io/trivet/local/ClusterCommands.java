@@ -1,5 +1,10 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.LocalLink;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;

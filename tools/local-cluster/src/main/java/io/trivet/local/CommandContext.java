@@ -1,5 +1,13 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.ClusterStarter;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.LocalSites;
+import io.trivet.local.cluster.NodeCommandLine;
+import io.trivet.local.cluster.NodeProcess;
+import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.Terminal;

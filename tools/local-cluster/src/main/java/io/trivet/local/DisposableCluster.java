@@ -1,5 +1,11 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterStarter;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.ManagedProcess;
+import io.trivet.local.cluster.NodeCommandLine;
+import io.trivet.local.cluster.NodeProcess;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;

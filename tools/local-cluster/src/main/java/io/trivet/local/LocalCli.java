@@ -3,6 +3,8 @@ package io.trivet.local;
 import io.trivet.api.TrivetException;
 import io.trivet.auth.UsersFileException;
 import io.trivet.cli.CliRuntime;
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.NodeCommandLine;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.Terminal;
@@ -32,7 +34,11 @@ public final class LocalCli {
     public static void main(String[] arguments) {
         CliRuntime.configureLibraries();
         CliSupport.runAndExit(cancellation -> run(
-                CliSupport.programName(), List.of(arguments), Terminal.standard(), cancellation, NodeCommandLine.ofThisProcess()));
+                CliSupport.programName(),
+                List.of(arguments),
+                Terminal.standard(),
+                cancellation,
+                NodeCommandLine.ofThisProcess()));
     }
 
     /** Runs a command in this JVM. Ctrl-C does not cancel it, so callers can use it while they clean up. */

@@ -1,5 +1,7 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.BackgroundLauncher;
+import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;

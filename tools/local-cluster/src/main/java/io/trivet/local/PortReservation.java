@@ -1,5 +1,6 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterSpec;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import java.io.IOException;

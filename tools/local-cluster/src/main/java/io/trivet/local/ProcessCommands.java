@@ -1,5 +1,10 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.ClusterStarter;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.ManagedProcess;
+import io.trivet.local.cluster.PostgresProcess;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.ProcessControl;

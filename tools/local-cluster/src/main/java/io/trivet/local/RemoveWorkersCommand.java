@@ -2,6 +2,8 @@ package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.LocalLink;
+import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,11 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.LocalSites;
+import io.trivet.local.cluster.NodeProcess;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;

@@ -2,7 +2,12 @@ package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.cli.MoveProgressBar;
-import io.trivet.local.ManagedProcess.Status;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.LocalSecurity;
+import io.trivet.local.cluster.ManagedProcess;
+import io.trivet.local.cluster.ManagedProcess.Status;
+import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import java.util.List;

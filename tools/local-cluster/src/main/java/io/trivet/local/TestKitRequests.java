@@ -5,6 +5,8 @@ import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
 import io.trivet.client.Batch;
+import io.trivet.local.cluster.LocalSecurity;
+import io.trivet.local.cluster.NodeProcess;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
 import java.net.HttpURLConnection;

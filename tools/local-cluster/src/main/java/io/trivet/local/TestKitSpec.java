@@ -1,5 +1,8 @@
 package io.trivet.local;
 
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.NodeSpec;
+import io.trivet.local.cluster.TlsMode;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;

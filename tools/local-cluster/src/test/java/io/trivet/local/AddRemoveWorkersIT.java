@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.Waits;
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ManagedProcess;
 import io.trivet.local.tools.Cancellation;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

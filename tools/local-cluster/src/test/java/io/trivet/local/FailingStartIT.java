@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.UserError;
 import java.io.IOException;

@@ -3,6 +3,10 @@ package io.trivet.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.NodeCommandLine;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.postgres.FileTrees;

@@ -11,6 +11,8 @@ import io.trivet.local.ClusterCommands.Up;
 import io.trivet.local.ProcessCommands.Kill;
 import io.trivet.local.ProcessCommands.Logs;
 import io.trivet.local.ProcessCommands.Psql;
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
 import io.trivet.local.tools.UserError;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.local.cluster.ClusterDirectory;
+import io.trivet.local.cluster.ClusterSpec;
+import io.trivet.local.cluster.LocalLink;
+import io.trivet.local.cluster.LocalSites;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
-import io.trivet.local.LocalCluster;
+import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.HttpAccess;

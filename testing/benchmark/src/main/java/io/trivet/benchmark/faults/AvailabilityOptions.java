@@ -3,7 +3,7 @@ package io.trivet.benchmark.faults;
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
 import io.trivet.benchmark.tools.RaftProduct;
-import io.trivet.local.ClusterDirectory;
+import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.time.Duration;

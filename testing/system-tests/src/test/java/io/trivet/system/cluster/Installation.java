@@ -1,7 +1,7 @@
 package io.trivet.system.cluster;
 
 import io.trivet.fixture.TestRun;
-import io.trivet.local.LocalCluster;
+import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.simulation.mutant.NextRelease;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
-import io.trivet.local.LocalCluster;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.postgres.PostgresAccess;

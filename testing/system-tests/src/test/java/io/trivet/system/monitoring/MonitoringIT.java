@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
-import io.trivet.local.LocalCluster;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.HostShell;

@@ -3,7 +3,7 @@ package io.trivet.system.oracle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.fixture.Waits;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.support.ProgressLog;

@@ -6,7 +6,7 @@ import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
-import io.trivet.local.TlsMode;
+import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.backup.ShellRun;
 import io.trivet.system.cluster.LocalCliDriver;

@@ -1,8 +1,8 @@
 package io.trivet.local.faults;
 
 import io.trivet.local.LocalCli;
-import io.trivet.local.LocalCluster;
-import io.trivet.local.LocalLink;
+import io.trivet.local.cluster.LocalCluster;
+import io.trivet.local.cluster.LocalLink;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.LocalPorts;

@@ -4,7 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trivet.local.LocalCli;
-import io.trivet.local.LocalLink;
+import io.trivet.local.cluster.LocalLink;
 import io.trivet.local.faults.FaultActions.Action;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.certs.AtomicFiles;
 import io.trivet.local.tools.UserError;
@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 /** The directory of a local cluster. It holds the spec, a lock file and one subdirectory for each process. */
 public record ClusterDirectory(Path path) {
     /** The disk space for an empty database, its write-ahead log and the log files. */
-    static final long NEW_WORKER_MEGABYTES = 100;
+    public static final long NEW_WORKER_MEGABYTES = 100;
 
-    static final long RESTART_MEGABYTES = 20;
-    static final String BUSY_MESSAGE = "Another command is running";
-    static final String CLASS_PATH_FILE = "class-path";
+    public static final long RESTART_MEGABYTES = 20;
+    public static final String BUSY_MESSAGE = "Another command is running";
+    public static final String CLASS_PATH_FILE = "class-path";
 
     private static final String SPEC_FILE = "cluster.json";
     private static final String LOCK_FILE = "lock";
@@ -45,7 +45,7 @@ public record ClusterDirectory(Path path) {
     }
 
     /** Resolves symbolic links, even before the directory exists, because processes are recognized by this path. */
-    static ClusterDirectory at(Path path) {
+    public static ClusterDirectory at(Path path) {
         return new ClusterDirectory(canonical(path.toAbsolutePath().normalize()));
     }
 
@@ -62,7 +62,7 @@ public record ClusterDirectory(Path path) {
         return equals(at(defaultPath())) ? "" : dataOption(path);
     }
 
-    static String dataOption(Path path) {
+    public static String dataOption(Path path) {
         return " --data " + quoteForShell(path);
     }
 
@@ -71,11 +71,11 @@ public record ClusterDirectory(Path path) {
         return SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    Path resolve(String processName) {
+    public Path resolve(String processName) {
         return path.resolve(processName);
     }
 
-    Optional<ClusterSpec> findSpec() {
+    public Optional<ClusterSpec> findSpec() {
         Path file = path.resolve(SPEC_FILE);
         try {
             return Files.exists(file)
@@ -87,14 +87,14 @@ public record ClusterDirectory(Path path) {
         }
     }
 
-    ClusterSpec readSpec() {
+    public ClusterSpec readSpec() {
         return findSpec()
                 .orElseThrow(() -> new UserError("There is no cluster in " + path
                         + ". Start one with 'up', or select another directory with --data."));
     }
 
     /** Returns the user's settings: those at the top that the node's role has, and those under the node's name. */
-    JsonObject extraSettings(NodeSpec node) {
+    public JsonObject extraSettings(NodeSpec node) {
         Path file = settingsFile();
         try {
             JsonObject all = Files.exists(file) ? new JsonObject(Files.readString(file)) : new JsonObject();
@@ -109,20 +109,20 @@ public record ClusterDirectory(Path path) {
         }
     }
 
-    Path settingsFile() {
+    public Path settingsFile() {
         return path.resolve(SETTINGS_FILE);
     }
 
-    void writeSpec(ClusterSpec spec) {
+    public void writeSpec(ClusterSpec spec) {
         writeAtomically(path.resolve(SPEC_FILE), spec.toJson());
     }
 
-    static void writeAtomically(Path file, JsonObject json) {
+    public static void writeAtomically(Path file, JsonObject json) {
         writeAtomically(file, json.encodePrettily());
     }
 
     /** Writes a file that only its owner can read. Even a power failure cannot leave it half written. */
-    static void writeAtomically(Path file, String text) {
+    public static void writeAtomically(Path file, String text) {
         try {
             AtomicFiles.replace(file, text + "\n", "rw-------");
         } catch (IOException e) {
@@ -131,7 +131,7 @@ public record ClusterDirectory(Path path) {
     }
 
     /** Deletes all files of a worker and of its PostgreSQL server. Both must be stopped. */
-    void deleteWorker(NodeSpec worker) {
+    public void deleteWorker(NodeSpec worker) {
         Path node = resolve(worker.name());
         Path database = resolve(worker.postgresName());
         try {
@@ -143,7 +143,7 @@ public record ClusterDirectory(Path path) {
     }
 
     /** Creates the directory, or verifies that it is empty or holds a cluster. */
-    void createOrVerify() {
+    public void createOrVerify() {
         try {
             boolean isNew = !Files.exists(path);
             Files.createDirectories(path);
@@ -168,14 +168,14 @@ public record ClusterDirectory(Path path) {
     }
 
     /** Runs the action while no other command can change the cluster. Fails if the lock is taken. */
-    void withLock(Runnable action) {
+    public void withLock(Runnable action) {
         if (!tryWithLock(action)) {
             throw new UserError(BUSY_MESSAGE + " on the cluster in " + path + ". Try again when it has finished.");
         }
     }
 
     /** Returns false without running the action if the lock is taken. A command that crashes releases the lock. */
-    boolean tryWithLock(Runnable action) {
+    public boolean tryWithLock(Runnable action) {
         try (FileChannel file =
                 FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             boolean acquired = tryLock(file);
@@ -196,7 +196,7 @@ public record ClusterDirectory(Path path) {
         }
     }
 
-    void checkFreeSpace(long megabytes) {
+    public void checkFreeSpace(long megabytes) {
         try {
             long free = Files.getFileStore(path).getUsableSpace() >> 20;
             if (free < megabytes) {

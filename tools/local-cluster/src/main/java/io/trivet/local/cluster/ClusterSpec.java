@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param port the HTTP port of the first controller, from which all other ports are derived
  * @param consul whether each node has a {@code CONSUL_PORT}
  */
-record ClusterSpec(Workers workers, int replicas, int controllers, int port, TlsMode tls, boolean consul) {
-    static final ClusterSpec DEFAULT = new ClusterSpec(4, 1, 8000);
+public record ClusterSpec(Workers workers, int replicas, int controllers, int port, TlsMode tls, boolean consul) {
+    public static final ClusterSpec DEFAULT = new ClusterSpec(4, 1, 8000);
 
     private static final int FULL_REPLICAS = 3;
     /** The ports of all workers lie between those of the first two controllers. */
@@ -28,15 +28,15 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     private static final int MIN_PORT = 1_024;
     private static final int MAX_PORT = 44_000;
 
-    ClusterSpec(int workers, int controllers, int port) {
+    public ClusterSpec(int workers, int controllers, int port) {
         this(Workers.first(workers), controllers, port, TlsMode.OFF, false);
     }
 
-    ClusterSpec(Workers workers, int controllers, int port, TlsMode tls, boolean consul) {
+    public ClusterSpec(Workers workers, int controllers, int port, TlsMode tls, boolean consul) {
         this(workers, replicasFor(workers), controllers, port, tls, consul);
     }
 
-    ClusterSpec {
+    public ClusterSpec {
         require(
                 workers.size() >= 1 && workers.size() < CONTROLLER_PORT_STEP,
                 "A local cluster must have 1 to 99 workers, not " + workers.size() + ".");
@@ -66,12 +66,12 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
         return workers.withoutRemoved().size() < FULL_REPLICAS ? 1 : FULL_REPLICAS;
     }
 
-    List<NodeSpec> nodes() {
+    public List<NodeSpec> nodes() {
         return Stream.concat(separateControllers().stream(), workerNodes().stream())
                 .toList();
     }
 
-    List<NodeSpec> controllerNodes() {
+    public List<NodeSpec> controllerNodes() {
         return nodes().stream().filter(NodeSpec::runsController).toList();
     }
 
@@ -82,26 +82,26 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 .toList();
     }
 
-    List<NodeSpec> workerNodes() {
+    public List<NodeSpec> workerNodes() {
         NodeSpec.Role role = controllers == 0 ? NodeSpec.Role.BOTH : NodeSpec.Role.WORKER;
         return workers.numbers().stream()
                 .map(number -> new NodeSpec(role, number, port + number, tls.usesHttps(), consul))
                 .toList();
     }
 
-    List<NodeSpec> removedWorkers() {
+    public List<NodeSpec> removedWorkers() {
         return workerNodes().stream()
                 .filter(worker -> workers.removed().contains(worker.number()))
                 .toList();
     }
 
     /** This port is unused otherwise, because the first controller has no PostgreSQL server. */
-    int faultServerPort() {
+    public int faultServerPort() {
         return port + NodeSpec.POSTGRES_PORT_OFFSET;
     }
 
     /** Returns a node's settings, except those for PostgreSQL, security and the console. */
-    JsonObject settings(NodeSpec node) {
+    public JsonObject settings(NodeSpec node) {
         JsonArray seedNodes = new JsonArray();
         nodes().forEach(seed -> seedNodes.add(LocalPorts.HOST + ":" + seed.clusterPort()));
         JsonObject settings = new JsonObject()
@@ -125,7 +125,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     }
 
     /** Applies the options of a restart. They cannot change the number of workers, because workers hold data. */
-    ClusterSpec with(Overrides overrides) {
+    public ClusterSpec with(Overrides overrides) {
         int requested = overrides.workers().orElse(workers.size());
         if (requested != workers.size()) {
             throw new UserError("The existing cluster has " + workers.size() + " workers, not " + requested
@@ -141,11 +141,11 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 overrides.consul().orElse(consul));
     }
 
-    ClusterSpec with(Workers newWorkers) {
+    public ClusterSpec with(Workers newWorkers) {
         return new ClusterSpec(newWorkers, replicas, controllers, port, tls, consul);
     }
 
-    ClusterSpec withoutRemoved() {
+    public ClusterSpec withoutRemoved() {
         return with(workers.withoutRemoved());
     }
 
@@ -153,18 +153,18 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
      * Raises the replica count if there are enough workers. Never lowers it, because that would delete replicas. Save
      * the result only when you start the controllers with it.
      */
-    ClusterSpec withRaisedReplicas() {
+    public ClusterSpec withRaisedReplicas() {
         return new ClusterSpec(workers, Math.max(replicas, replicasFor(workers)), controllers, port, tls, consul);
     }
 
-    ClusterSpec markRemoved(List<String> names) {
+    public ClusterSpec markRemoved(List<String> names) {
         return with(workers.markRemoved(nodes().stream()
                 .filter(node -> names.contains(node.name()))
                 .map(NodeSpec::number)
                 .toList()));
     }
 
-    JsonObject toJson() {
+    public JsonObject toJson() {
         return new JsonObject()
                 .put("workers", new JsonArray(workers.numbers()))
                 .put("next_worker", workers.next())
@@ -176,7 +176,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
                 .put("consul", consul);
     }
 
-    static ClusterSpec fromJson(JsonObject json) {
+    public static ClusterSpec fromJson(JsonObject json) {
         return new ClusterSpec(
                 new Workers(
                         integers(json.getJsonArray("workers")),
@@ -194,17 +194,17 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
     }
 
     /** The options of {@code up} that a cluster remembers. */
-    record Overrides(
+    public record Overrides(
             Optional<Integer> workers,
             Optional<Integer> controllers,
             Optional<Integer> port,
             Optional<TlsMode> tls,
             Optional<Boolean> consul) {
-        static final Overrides NONE =
+        public static final Overrides NONE =
                 new Overrides(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
         /** Returns the spec of a new cluster. */
-        ClusterSpec applyTo(ClusterSpec defaults) {
+        public ClusterSpec applyTo(ClusterSpec defaults) {
             return new ClusterSpec(
                     workers.map(Workers::first).orElse(defaults.workers),
                     controllers.orElse(defaults.controllers),
@@ -221,26 +221,26 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
      * @param next the number for the next new worker
      * @param removed the workers that the cluster has removed; they must not be started with their old data
      */
-    record Workers(List<Integer> numbers, int next, List<Integer> removed) {
-        Workers {
+    public record Workers(List<Integer> numbers, int next, List<Integer> removed) {
+        public Workers {
             numbers = List.copyOf(numbers);
             removed = List.copyOf(removed);
         }
 
-        static Workers first(int count) {
+        public static Workers first(int count) {
             return new Workers(List.of(), 1, List.of()).plus(count);
         }
 
-        int size() {
+        public int size() {
             return numbers.size();
         }
 
-        Workers plus(int count) {
+        public Workers plus(int count) {
             Stream<Integer> added = IntStream.range(next, next + count).boxed();
             return new Workers(Stream.concat(numbers.stream(), added).toList(), next + Math.max(0, count), removed);
         }
 
-        Workers without(int number) {
+        public Workers without(int number) {
             return new Workers(except(numbers, List.of(number)), next, except(removed, List.of(number)));
         }
 
@@ -256,7 +256,7 @@ record ClusterSpec(Workers workers, int replicas, int controllers, int port, Tls
         }
 
         /** Allows a removed worker to start again, now that its old data is deleted. */
-        Workers markReplaced(int number) {
+        public Workers markReplaced(int number) {
             return new Workers(numbers, next, except(removed, List.of(number)));
         }
 

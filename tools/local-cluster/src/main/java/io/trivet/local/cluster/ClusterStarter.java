@@ -1,6 +1,6 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
-import io.trivet.local.ManagedProcess.Status;
+import io.trivet.local.cluster.ManagedProcess.Status;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Starts processes of a local cluster, and prints the name of each when it becomes ready. */
-final class ClusterStarter {
+public final class ClusterStarter {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
     private static final Duration SLOW_START_NOTICE = Duration.ofSeconds(20);
@@ -34,7 +34,7 @@ final class ClusterStarter {
     private final Cancellation cancellation;
     private final Set<String> announced = ConcurrentHashMap.newKeySet();
 
-    ClusterStarter(LocalCluster cluster, Terminal terminal, Cancellation cancellation) {
+    public ClusterStarter(LocalCluster cluster, Terminal terminal, Cancellation cancellation) {
         this.cluster = cluster;
         this.terminal = terminal;
         this.cancellation = cancellation;
@@ -45,7 +45,7 @@ final class ClusterStarter {
      *
      * @return the workers that exited because the cluster has removed them, which is not a failure
      */
-    List<String> startAll() {
+    public List<String> startAll() {
         try {
             // This comes first because the controllers receive the fault server's key in their settings.
             cluster.faultServer().writeSettings();
@@ -67,12 +67,12 @@ final class ClusterStarter {
         }
     }
 
-    void startInParallel(List<ManagedProcess> processes) {
+    public void startInParallel(List<ManagedProcess> processes) {
         endLineOnFailure(() -> LocalCluster.runInParallel(startTasks(processes)));
     }
 
     /** Ends the states in which a running process never becomes ready: it is paused, or it has left the cluster. */
-    void prepare(ManagedProcess process) {
+    public void prepare(ManagedProcess process) {
         cluster.postgresOf(process.name()).ifPresent(this::prepare);
         process.osProcess().filter(ProcessControl::isPaused).ifPresent(ProcessControl::unpause);
         if (process.status().detail().contains(GatewayServer.HAS_LEFT)) {
@@ -80,11 +80,11 @@ final class ClusterStarter {
         }
     }
 
-    void startWithoutWaiting(List<ManagedProcess> processes) {
+    public void startWithoutWaiting(List<ManagedProcess> processes) {
         endLineOnFailure(() -> processes.forEach(this::start));
     }
 
-    void awaitReady(List<ManagedProcess> processes) {
+    public void awaitReady(List<ManagedProcess> processes) {
         try {
             pollUntilReady(processes, process -> false);
         } finally {
@@ -177,7 +177,7 @@ final class ClusterStarter {
         return logTail(process).contains(WorkerExit.REMOVED_MESSAGE);
     }
 
-    static String logTail(ManagedProcess process) {
+    public static String logTail(ManagedProcess process) {
         try {
             List<String> lines = new String(Files.readAllBytes(process.log()), StandardCharsets.UTF_8)
                     // A whole stack trace would push its message out of the last lines.

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.ProcessControl;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Starts processes that outlive the command, and finds them again. Each has a directory with its PID file and log. */
-final class BackgroundLauncher {
+public final class BackgroundLauncher {
     /** Ignores the signals that a terminal sends to its whole process group, so that only our commands stop it. */
     private static final String WRAPPER_SCRIPT =
             "trap '' HUP INT TSTP; echo $$ >pid.half && mv pid.half pid && exec \"$@\"";
@@ -37,7 +37,7 @@ final class BackgroundLauncher {
     }
 
     /** Returns a warning if the environment has settings, because {@link #start} does not pass them on. */
-    static Optional<String> ignoredSettingsWarning(Map<String, String> environment, Path settingsFile) {
+    public static Optional<String> ignoredSettingsWarning(Map<String, String> environment, Path settingsFile) {
         return environment.keySet().stream()
                 .filter(name -> Configuration.isSettingVariable(name)
                         && !environment.get(name).isBlank())

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.controller.ControllerVerticle;
 import io.trivet.local.tools.LocalPorts;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The name and ports of one worker or controller. Its other ports are fixed offsets from the HTTP port. */
-record NodeSpec(Role role, int number, int httpPort, boolean https, boolean consul) {
+public record NodeSpec(Role role, int number, int httpPort, boolean https, boolean consul) {
     enum Role {
         CONTROLLER,
         WORKER,
@@ -23,11 +23,11 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
     /** Gives the first node Consul's usual port, and leaves room for five controllers or sites below it. */
     static final int CONSUL_PORT_OFFSET = 500;
 
-    static String joinNames(List<NodeSpec> nodes, String separator) {
+    public static String joinNames(List<NodeSpec> nodes, String separator) {
         return String.join(separator, nodes.stream().map(NodeSpec::name).toList());
     }
 
-    String name() {
+    public String name() {
         return (isWorker() ? "w" : "c") + number;
     }
 
@@ -35,11 +35,11 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
         return "pg" + number;
     }
 
-    boolean isWorker() {
+    public boolean isWorker() {
         return role != Role.CONTROLLER;
     }
 
-    boolean runsController() {
+    public boolean runsController() {
         return role != Role.WORKER;
     }
 
@@ -47,7 +47,7 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
         return httpPort + CLUSTER_PORT_OFFSET;
     }
 
-    int postgresPort() {
+    public int postgresPort() {
         return httpPort + POSTGRES_PORT_OFFSET;
     }
 
@@ -55,7 +55,7 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
         return consul ? Optional.of(httpPort + CONSUL_PORT_OFFSET) : Optional.empty();
     }
 
-    List<Integer> ports() {
+    public List<Integer> ports() {
         List<Integer> ports = new ArrayList<>(List.of(httpPort, clusterPort()));
         if (isWorker()) {
             ports.add(postgresPort());
@@ -65,20 +65,20 @@ record NodeSpec(Role role, int number, int httpPort, boolean https, boolean cons
     }
 
     /** Returns the node's URL, followed by that of its Consul port, if it has one. */
-    String describeUrls() {
+    public String describeUrls() {
         return url() + consulUrl().map(url -> "  Consul API: " + url).orElse("");
     }
 
-    Optional<String> consulUrl() {
+    public Optional<String> consulUrl() {
         return consulPort().map(port -> LocalPorts.url(https, port));
     }
 
-    String url() {
+    public String url() {
         return LocalPorts.url(https, httpPort);
     }
 
     /** Returns false for an unknown setting, so that the node reports it. */
-    boolean isOnlyForOtherRole(String setting) {
+    public boolean isOnlyForOtherRole(String setting) {
         return role != Role.BOTH && isKnown(setting, !isWorker()) && !isKnown(setting, isWorker());
     }
 

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.local.tools.UserError;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  *
  * @param settings evaluated at each start, because the database password and the fault server's key are created late
  */
-record NodeProcess(
+public record NodeProcess(
         NodeSpec spec,
         Path directory,
         Supplier<JsonObject> settings,
@@ -80,7 +80,7 @@ record NodeProcess(
                 .orElse(Status.DOWN);
     }
 
-    boolean canRespond() {
+    public boolean canRespond() {
         return osProcess().filter(process -> !process.isPaused()).isPresent();
     }
 
@@ -90,7 +90,7 @@ record NodeProcess(
      *
      * @param token replaces the token of the cluster's operator
      */
-    Optional<JsonObject> probe(String path, Optional<String> token) {
+    public Optional<JsonObject> probe(String path, Optional<String> token) {
         if (!canRespond()) {
             return Optional.empty();
         }
@@ -109,7 +109,7 @@ record NodeProcess(
     }
 
     /** Returns the cluster as this node sees it. */
-    Optional<ClusterStatus> probeOverview(Optional<String> token) {
+    public Optional<ClusterStatus> probeOverview(Optional<String> token) {
         return probe("/v1/cluster", token).map(json -> ClusterStatus.of(json.getMap()));
     }
 
@@ -140,7 +140,7 @@ record NodeProcess(
         }
     }
 
-    static String readError(HttpURLConnection connection) throws IOException {
+    public static String readError(HttpURLConnection connection) throws IOException {
         try (InputStream body = connection.getErrorStream()) {
             return body == null
                     ? "no reason given"

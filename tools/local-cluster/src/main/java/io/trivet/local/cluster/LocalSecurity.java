@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.auth.OidcNames;
 import io.trivet.auth.StoredToken;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /** Creates the certificates, the users file and the operator's token of a local cluster, and gives access to it. */
-final class LocalSecurity {
+public final class LocalSecurity {
     private static final String OPERATOR = "local";
     private static final Duration TOKEN_LIFETIME = Duration.ofDays(365);
     private static final Duration RENEW_WITHIN = Duration.ofDays(30);
@@ -38,7 +38,7 @@ final class LocalSecurity {
     private final Path tokenFile;
     private HttpAccess access;
 
-    LocalSecurity(ClusterDirectory directory, TlsMode mode) {
+    public LocalSecurity(ClusterDirectory directory, TlsMode mode) {
         this.mode = mode;
         this.certificates = directory.path().resolve("certs");
         this.authorities = certificates.resolve("ca.crt");
@@ -47,7 +47,7 @@ final class LocalSecurity {
     }
 
     /** Creates the certificates that are missing, and renews those that expire soon. */
-    void prepareCertificates(List<NodeSpec> nodes) {
+    public void prepareCertificates(List<NodeSpec> nodes) {
         if (mode != TlsMode.OFF) {
             List<String> arguments = new ArrayList<>(
                     List.of("create", "--out=" + certificates, "--renew-within=" + RENEW_WITHIN.toDays()));
@@ -64,7 +64,7 @@ final class LocalSecurity {
     }
 
     /** Issues a token, unless the saved token belongs to an operator and does not expire soon. Other users are kept. */
-    void prepareToken() {
+    public void prepareToken() {
         if (!mode.usesHttps()) {
             return;
         }
@@ -104,7 +104,7 @@ final class LocalSecurity {
     }
 
     /** Reads the files at the first call, so that you can stop a cluster whose files are missing. */
-    synchronized HttpAccess access() {
+    public synchronized HttpAccess access() {
         if (access == null) {
             access = mode.usesHttps()
                     ? HttpAccess.of(Optional.of(authorities), Optional.of(readToken()))
@@ -122,21 +122,21 @@ final class LocalSecurity {
     }
 
     /** Returns the authority's file and the token, if clients need them. */
-    JsonObject clientCredentials() {
+    public JsonObject clientCredentials() {
         return mode.usesHttps() ? JsonObject.of("ca", authorities.toString(), "token", readToken()) : new JsonObject();
     }
 
-    UserError rejectedToken() {
+    public UserError rejectedToken() {
         return unusableToken("The cluster does not accept this command's token.");
     }
 
-    UserError unusableToken(String reason) {
+    public UserError unusableToken(String reason) {
         return new UserError(reason + " Put an operator's token into " + tokenFile
                 + ", or get a new token with 'down' and then 'up --secure'.");
     }
 
     /** Returns the start of a command that the user can copy. It does not show the token. */
-    String curlCommand() {
+    public String curlCommand() {
         return mode.usesHttps()
                 ? "curl --cacert %s --oauth2-bearer \"$(cat %s)\""
                         .formatted(
@@ -145,7 +145,7 @@ final class LocalSecurity {
     }
 
     /** Returns the options that {@code trivet} needs, with a leading space. */
-    String clientOptions() {
+    public String clientOptions() {
         return mode.usesHttps()
                 ? " --cacert %s --token-file %s"
                         .formatted(
@@ -154,7 +154,7 @@ final class LocalSecurity {
     }
 
     /** Returns a paragraph for the welcome text. */
-    String describe() {
+    public String describe() {
         return switch (mode) {
             case OFF -> "";
             case CLUSTER -> "\nThe nodes use TLS with each other. Clients use plain HTTP, without a token.\n";

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.postgres.PostgresAccess;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The PostgreSQL server of a worker. */
-record PostgresProcess(NodeSpec worker, PostgresServer server) implements ManagedProcess {
+public record PostgresProcess(NodeSpec worker, PostgresServer server) implements ManagedProcess {
     static PostgresProcess of(ClusterDirectory directory, NodeSpec worker, Map<String, String> settings) {
         return new PostgresProcess(worker, PostgresServer.in(directory.resolve(worker.postgresName()), settings));
     }
@@ -45,7 +45,7 @@ record PostgresProcess(NodeSpec worker, PostgresServer server) implements Manage
     }
 
     /** The server need not be running. A copied database still remembers the port of its original. */
-    PostgresAccess access() {
+    public PostgresAccess access() {
         PostgresAccess last = server.access();
         return new PostgresAccess(last.host(), worker.postgresPort(), last.database(), last.user(), last.password());
     }

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.server.NodeMain;
 import io.vertx.core.json.JsonObject;
@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
  * Builds the command line that starts a node as {@code trivet server} does. The test kit does not have that script.
  *
  * @param java the path of the Java executable
- * @param archive the class data sharing archive that {@link ClassArchiveVerticle} has produced
+ * @param archive the class data sharing archive that {@code ClassArchiveVerticle} has produced
  */
-record NodeCommandLine(
+public record NodeCommandLine(
         String java, String classPath, Optional<String> archive, String workerRole, String controllerRole) {
     /** Names the file {@code conf/jvm.options}. Without it, the nodes get the original of that file. */
     static final String OPTIONS_PROPERTY = "trivet.jvmOptions";
@@ -32,11 +32,11 @@ record NodeCommandLine(
     private static final int MAX_EVENT_LOOPS = 72;
 
     /** Uses the Java installation and class path of the current JVM. */
-    static NodeCommandLine ofThisProcess() {
+    public static NodeCommandLine ofThisProcess() {
         return ofThisProcess("worker", "controller");
     }
 
-    static NodeCommandLine ofThisProcess(String workerRole, String controllerRole) {
+    public static NodeCommandLine ofThisProcess(String workerRole, String controllerRole) {
         String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));

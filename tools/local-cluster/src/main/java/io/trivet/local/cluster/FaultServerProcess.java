@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.LocalPorts;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Configures, starts and stops the fault server, which runs the commands behind the console's buttons. */
-record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
+public record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
     private static final String MAIN_CLASS = "io.trivet.local.faults.FaultServer";
     private static final int KEY_BYTES = 24;
 
@@ -88,7 +88,7 @@ record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
         return command;
     }
 
-    void stop() {
+    public void stop() {
         BackgroundLauncher.find(directory(), settingsFile().toString())
                 .ifPresent(process -> process.stop(ManagedProcess.STOP_TIMEOUT));
     }

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
@@ -8,26 +8,26 @@ import java.util.List;
  * The linked sites of {@code --sites}. Each site is an ordinary local cluster in {@code sites/NAME}, below the
  * directory of {@code --data}. A single cluster in that directory keeps its data, but cannot run at the same time.
  */
-record LocalSites(ClusterDirectory parent) {
+public record LocalSites(ClusterDirectory parent) {
     static final String DIRECTORY = "sites";
-    static final List<String> NAMES = List.of("eu", "us", "asia", "africa", "oceania");
+    public static final List<String> NAMES = List.of("eu", "us", "asia", "africa", "oceania");
 
-    Path path() {
+    public Path path() {
         return parent.resolve(DIRECTORY);
     }
 
-    ClusterDirectory directory(String site) {
+    public ClusterDirectory directory(String site) {
         return new ClusterDirectory(path().resolve(site));
     }
 
     /** Returns the sites that exist, whether they are running or not. */
-    List<String> names() {
+    public List<String> names() {
         return NAMES.stream()
                 .filter(site -> directory(site).findSpec().isPresent())
                 .toList();
     }
 
-    void checkExists(List<String> sites) {
+    public void checkExists(List<String> sites) {
         List<String> names = names();
         if (names.isEmpty()) {
             throw new UserError("There are no sites in " + parent.path() + ". Start them with 'up --sites 2'.");
@@ -39,7 +39,7 @@ record LocalSites(ClusterDirectory parent) {
         }
     }
 
-    List<LocalLink> linksOf(String site) {
+    public List<LocalLink> linksOf(String site) {
         return names().stream()
                 .filter(other -> !other.equals(site))
                 .map(other -> new LocalLink(this, site, other))
@@ -47,7 +47,7 @@ record LocalSites(ClusterDirectory parent) {
     }
 
     /** Returns one link for each pair of sites. */
-    List<LocalLink> pairs() {
+    public List<LocalLink> pairs() {
         return names().stream()
                 .flatMap(site -> linksOf(site).stream())
                 .filter(link -> NAMES.indexOf(link.site()) < NAMES.indexOf(link.other()))

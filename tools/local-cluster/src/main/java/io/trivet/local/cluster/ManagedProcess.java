@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.postgres.ProcessControl;
 import java.nio.file.Path;
@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** A node or a PostgreSQL server that {@code deploy/local} starts and stops. */
-interface ManagedProcess {
+public interface ManagedProcess {
     Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     String name();
@@ -34,7 +34,7 @@ interface ManagedProcess {
      * @param detail the reason for {@code NOT_READY}, otherwise empty
      */
     record Status(Kind kind, String detail) {
-        enum Kind {
+        public enum Kind {
             READY,
             NOT_READY,
             PAUSED,
@@ -49,7 +49,7 @@ interface ManagedProcess {
             return new Status(Kind.NOT_READY, detail);
         }
 
-        boolean isReady() {
+        public boolean isReady() {
             return kind == Kind.READY;
         }
 

@@ -1,4 +1,4 @@
-package io.trivet.local;
+package io.trivet.local.cluster;
 
 import io.trivet.local.tools.CliSupport;
 import io.trivet.local.tools.HttpAccess;
@@ -33,12 +33,12 @@ public final class LocalCluster {
     /** The state of a process according to the operating system. */
     public record ProcessState(String name, boolean running, boolean paused) {}
 
-    LocalCluster(ClusterDirectory directory, ClusterSpec spec, NodeCommandLine commandLine) {
+    public LocalCluster(ClusterDirectory directory, ClusterSpec spec, NodeCommandLine commandLine) {
         this(directory, spec, commandLine, node -> new JsonObject(), Map.of());
     }
 
     /** The last two parameters override the settings of the nodes and of their PostgreSQL servers. */
-    LocalCluster(
+    public LocalCluster(
             ClusterDirectory directory,
             ClusterSpec spec,
             NodeCommandLine commandLine,
@@ -110,24 +110,24 @@ public final class LocalCluster {
                 .put("POSTGRES_PASSWORD", access.password());
     }
 
-    List<NodeProcess> nodes() {
+    public List<NodeProcess> nodes() {
         return List.copyOf(nodes);
     }
 
-    LocalSecurity security() {
+    public LocalSecurity security() {
         return security;
     }
 
-    FaultServerProcess faultServer() {
+    public FaultServerProcess faultServer() {
         return faultServer;
     }
 
-    Optional<PostgresProcess> postgresOf(String worker) {
+    public Optional<PostgresProcess> postgresOf(String worker) {
         return Optional.ofNullable(postgresByWorker.get(worker));
     }
 
     /** Lists the controllers, then each worker followed by its PostgreSQL server. */
-    List<ManagedProcess> processes() {
+    public List<ManagedProcess> processes() {
         List<ManagedProcess> processes = new ArrayList<>();
         for (NodeProcess node : nodes) {
             processes.add(node);
@@ -136,7 +136,7 @@ public final class LocalCluster {
         return processes;
     }
 
-    ManagedProcess process(String name) {
+    public ManagedProcess process(String name) {
         List<String> names = processes().stream().map(ManagedProcess::name).toList();
         if (!names.contains(name)) {
             throw UserError.usage("Unknown name '" + name + "'. This cluster has " + String.join(", ", names) + ".");
@@ -144,12 +144,12 @@ public final class LocalCluster {
         return processes().get(names.indexOf(name));
     }
 
-    boolean isAnyRunning() {
+    public boolean isAnyRunning() {
         return processes().stream().anyMatch(ManagedProcess::isRunning);
     }
 
     /** Stops the nodes before the databases, so that workers do not fill their logs with connection errors. */
-    void stopAll() {
+    public void stopAll() {
         faultServer.stop();
         // Stopping nodes would wait for responses from paused processes.
         processes().forEach(process -> process.osProcess().ifPresent(ProcessControl::unpause));
@@ -161,7 +161,7 @@ public final class LocalCluster {
     }
 
     /** Stops a worker and its PostgreSQL server. */
-    void stopWorker(String name) {
+    public void stopWorker(String name) {
         Optional<PostgresProcess> postgres = postgresOf(name);
         // The worker would wait for a paused database.
         postgres.flatMap(ManagedProcess::osProcess).ifPresent(ProcessControl::unpause);
@@ -170,7 +170,7 @@ public final class LocalCluster {
     }
 
     /** Waits for all tasks, even if some fail, and then throws the first failure. */
-    static void runInParallel(Stream<Runnable> tasks) {
+    public static void runInParallel(Stream<Runnable> tasks) {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             CompletableFuture.allOf(tasks.map(task -> CompletableFuture.runAsync(task, threads))
