@@ -2,6 +2,8 @@ package io.trivet.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.cli.connection.CliRuntime;
+import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,6 +3,7 @@ package io.trivet.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.cli.terminal.DurationArgument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.trivet.cli;
 
+import io.trivet.cli.connection.CliRuntime;
+import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.trivet.local;
 
 import io.trivet.api.TrivetException;
 import io.trivet.auth.UsersFileException;
-import io.trivet.cli.CliRuntime;
+import io.trivet.cli.connection.CliRuntime;
 import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.cluster.NodeCommandLine;
 import io.trivet.local.tools.Cancellation;

@@ -2,8 +2,8 @@ package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
-import io.trivet.cli.CliRuntime;
-import io.trivet.cli.MoveProgressBar;
+import io.trivet.cli.connection.CliRuntime;
+import io.trivet.cli.terminal.MoveProgressBar;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;

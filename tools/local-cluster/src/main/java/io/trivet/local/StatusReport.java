@@ -1,7 +1,7 @@
 package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
-import io.trivet.cli.MoveProgressBar;
+import io.trivet.cli.terminal.MoveProgressBar;
 import io.trivet.local.cluster.ClusterSpec;
 import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.cluster.LocalSecurity;

@@ -1,7 +1,7 @@
 package io.trivet.local;
 
 import io.trivet.auth.UsersFileException;
-import io.trivet.cli.CliRuntime;
+import io.trivet.cli.connection.CliRuntime;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;

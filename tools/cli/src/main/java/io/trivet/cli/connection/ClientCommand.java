@@ -1,0 +1,69 @@
+package io.trivet.cli.connection;
+
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.PrintableText;
+import io.trivet.cli.terminal.StandardStreams;
+import io.trivet.client.TrivetClient;
+import io.trivet.client.TrivetClientOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** A command that calls a cluster. It has a client for as long as it runs. */
+@Command(
+        footerHeading = "%nExamples:%n",
+        parameterListHeading = "%n",
+        optionListHeading = "%nOptions:%n",
+        sortOptions = false,
+        abbreviateSynopsis = true)
+public abstract class ClientCommand {
+    @Mixin
+    public ClusterOptions shared;
+
+    protected StandardStreams streams;
+    protected TrivetClientOptions options;
+    protected Vertx vertx;
+    protected TrivetClient client;
+
+    /** Returns the exit code, or throws a {@link CliFailure} or a failure of the client. */
+    protected abstract int run();
+
+    public final int execute(CliRuntime runtime, Map<String, String> environment, StandardStreams streams) {
+        options = shared.toClientOptions(environment);
+        this.streams = streams;
+        vertx = runtime.vertx();
+        client = TrivetClient.create(vertx, options);
+        try {
+            return run();
+        } finally {
+            client.close().await();
+        }
+    }
+
+    /** Reports a change. Without JSON, a script gets only the exit code. */
+    protected final int done(JsonObject result, String message) {
+        if (shared.json()) {
+            streams.printJson(result);
+        } else {
+            streams.tellPerson(PrintableText.line(message));
+        }
+        return 0;
+    }
+
+    /** Lets a person type the word, or tells a script which argument {@code --confirm} needs. */
+    protected final void confirm(String word, String argument) {
+        if (!streams.inputIsTerminal()) {
+            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + argument);
+        }
+        askToType(word);
+    }
+
+    /** Cancels the command unless the person types the word. */
+    protected final void askToType(String word) {
+        if (!streams.ask("Type '" + word + "' to go on: ").equals(word)) {
+            throw new CliFailure(CliFailure.NOT_DONE, "Cancelled. Nothing was changed.");
+        }
+    }
+}

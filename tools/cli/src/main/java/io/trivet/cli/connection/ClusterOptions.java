@@ -1,0 +1,150 @@
+package io.trivet.cli.connection;
+
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.DurationArgument;
+import io.trivet.client.TrivetClientOptions;
+import java.io.BufferedInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** The options of every command that calls a cluster. Nodes must ignore each variable here: see their Configuration. */
+public final class ClusterOptions {
+    private static final String DEFAULT_URL = "http://127.0.0.1:8000";
+    private static final int MAX_TOKEN_BYTES = 64 << 10;
+
+    @Option(
+            names = {"-o", "--output"},
+            order = 1,
+            paramLabel = "FORMAT",
+            description = "text (default) or json.")
+    private Format format = Format.TEXT;
+
+    @Option(
+            names = "--url",
+            order = 2,
+            paramLabel = "URL[,URL]",
+            description = "One or more nodes.%nDefault: TRIVET_URL, the client file, or " + DEFAULT_URL + ".")
+    private String url;
+
+    @Option(
+            names = "--load-balancer",
+            order = 3,
+            description = "Sends all requests to the given URL, and never straight to other nodes.")
+    private boolean loadBalancer;
+
+    @Option(
+            names = "--timeout",
+            order = 4,
+            paramLabel = "TIME",
+            converter = DurationArgument.class,
+            description = "The limit for each request with its retries. Default: 5s.")
+    private Duration timeout = Duration.ofSeconds(5);
+
+    // No option takes the token itself, because other users can see the arguments of a process.
+    @Option(
+            names = "--token-file",
+            order = 5,
+            paramLabel = "FILE",
+            description = "A file with your token, instead of TRIVET_TOKEN.")
+    private File tokenFile;
+
+    @Option(
+            names = "--cacert",
+            order = 6,
+            paramLabel = "FILE",
+            description = "The authorities to trust. Default: TRIVET_CACERT.")
+    private File authorities;
+
+    @Option(
+            names = "--cert",
+            order = 7,
+            paramLabel = "FILE",
+            description = "Your client certificate. Default: TRIVET_CERT.")
+    private File certificate;
+
+    @Option(names = "--key", order = 8, paramLabel = "FILE", description = "Its private key. Default: TRIVET_KEY.")
+    private File privateKey;
+
+    /** Returns null for an unknown name. */
+    public static OptionSpec find(String name) {
+        return CommandSpec.forAnnotatedObject(new ClusterOptions()).findOption(name);
+    }
+
+    /** Ignores TRIVET_URL, which scripts for release 1.0.0 set while 'trivet users' changes a file. */
+    public boolean namesCluster(Map<String, String> environment) {
+        return url != null || tokenFile != null || ClientFile.find(environment).isPresent();
+    }
+
+    public boolean json() {
+        return format == Format.JSON;
+    }
+
+    /** Ignores TRIVET_URL and the default, which stand for the cluster and not for a certain node. */
+    public String requireOneUrl() {
+        if (url == null || url.contains(",")) {
+            throw CliFailure.usage("Name exactly one node with --url. Nothing was changed.");
+        }
+        return url.strip();
+    }
+
+    public TrivetClientOptions toClientOptions(Map<String, String> environment) {
+        Optional<List<String>> urls = choose(url, environment.get("TRIVET_URL"))
+                .map(list -> Stream.of(list.split(",")).map(String::strip).toList());
+        // The file's token must never go to another cluster.
+        Optional<ClientFile> file =
+                ClientFile.find(environment).filter(found -> found.urls().containsAll(urls.orElse(List.of())));
+        Optional<String> certPath = choose(certificate, environment.get("TRIVET_CERT"));
+        Optional<String> token = choose(
+                        tokenFile == null ? null : readToken(tokenFile, "--token-file"),
+                        environment.get("TRIVET_TOKEN"))
+                .or(() -> file.flatMap(ClientFile::token)
+                        .filter(unused -> certPath.isEmpty())
+                        .map(path -> readToken(path.toFile(), "the token of the client file")));
+        Optional<String> caPath = choose(authorities, environment.get("TRIVET_CACERT"))
+                .or(() -> file.flatMap(ClientFile::authorities).map(Path::toString));
+        return new TrivetClientOptions()
+                .setAddresses(urls.or(() -> file.map(ClientFile::urls)).orElse(List.of(DEFAULT_URL)))
+                .setLoadBalancer(loadBalancer)
+                .setTimeout(timeout)
+                .setToken(token.orElse(null))
+                .setCaPath(caPath.orElse(null))
+                .setCertPath(certPath.orElse(null))
+                .setKeyPath(choose(privateKey, environment.get("TRIVET_KEY")).orElse(null));
+    }
+
+    private static Optional<String> choose(Object option, String variable) {
+        return Optional.ofNullable(Objects.toString(option, variable == null || variable.isBlank() ? null : variable));
+    }
+
+    private static String readToken(File file, String origin) {
+        try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
+            return new String(in.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8).strip();
+        } catch (IOException failure) {
+            throw CliFailure.usage("Cannot read " + origin + ": " + failure.getMessage() + ".");
+        }
+    }
+
+    public enum Format {
+        TEXT,
+        JSON;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.trivet.cli.keys;
+
+import io.trivet.api.TrivetException;
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.StandardStreams;
+import io.trivet.client.Lease;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A child process that shares the standard streams of this process, and must not outlive a lock or an owned key. */
+final class SupervisedCommand {
+    /** Sends the signals that Java cannot send. Its input ends if this process is killed, and it then sends TERM. */
+    private static final String RELAY = """
+        trap '' HUP INT QUIT TERM USR1
+        read -r pid || exit
+        while read -r signal; do kill -s "$signal" "$pid"; done
+        kill -s TERM "$pid"
+        """;
+
+    private final CompletableFuture<Integer> interrupted = new CompletableFuture<>();
+    private final StandardStreams streams;
+    private final List<String> command;
+    private final Duration killAfter;
+    private ProcessTree tree;
+    private Process relay;
+    private PrintWriter relayInput;
+    private Process process;
+
+    /** Handles the signals of this process from now on. */
+    SupervisedCommand(StandardStreams streams, List<String> command, Duration killAfter) {
+        this.streams = streams;
+        this.command = command;
+        this.killAfter = killAfter;
+        ProcessSignal.handleAll(this::onSignal);
+    }
+
+    /** Returns the exit code. */
+    int runWith(Future<Lease> acquired, Function<Lease, Map<String, String>> variables) {
+        CompletableFuture.anyOf(
+                        interrupted,
+                        acquired.otherwiseEmpty().toCompletionStage().toCompletableFuture())
+                .join();
+        synchronized (this) {
+            if (interrupted.isDone()) {
+                // Closing the client leaves the lock's queue.
+                return interrupted.join();
+            }
+            start(acquired.await(), variables.apply(acquired.result()));
+        }
+        return supervise(acquired.result());
+    }
+
+    private void start(Lease lease, Map<String, String> variables) {
+        if (!lease.isHeld()) {
+            throw new CliFailure(CliFailure.LOCK_LOST, "The lease was over before the command could start.");
+        }
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().putAll(variables);
+        // The launcher script replaces LC_ALL, and the command must get the user's value.
+        String locale = System.getProperty("trivet.locale");
+        if (locale != null) {
+            builder.environment().compute("LC_ALL", (name, replaced) -> locale.isEmpty() ? null : locale);
+        }
+        try {
+            relay = new ProcessBuilder("/bin/sh", "-c", RELAY).start();
+            relayInput = new PrintWriter(relay.getOutputStream(), true, StandardCharsets.US_ASCII);
+            process = builder.start();
+        } catch (IOException failure) {
+            throw new CliFailure(CliFailure.CANNOT_RUN, failure.getMessage());
+        }
+        relayInput.println(process.pid());
+        tree = new ProcessTree(process.toHandle());
+    }
+
+    private synchronized void onSignal(ProcessSignal signal) {
+        if (process == null) {
+            interrupted.complete(signal.exitCode());
+        } else if (!signal.name().equals("INT") || !streams.inputIsTerminal()) {
+            // A terminal sends Ctrl-C to the command too, and many programs skip their cleanup at a second INT.
+            tree.refresh();
+            if (process.isAlive()) {
+                relayInput.println(signal.name());
+            }
+        }
+    }
+
+    private int supervise(Lease lease) {
+        CompletableFuture<String> lost = new CompletableFuture<>();
+        lease.onLost(lost::complete);
+        CompletableFuture.anyOf(process.onExit(), lost).join();
+        boolean held = lease.isHeld();
+        List<ProcessHandle> survivors = stop();
+        if (!held) {
+            String outcome = survivors.isEmpty()
+                    ? "The command has ended, and its work may be incomplete."
+                    : describe(survivors);
+            throw new CliFailure(CliFailure.LOCK_LOST, lost.getNow("The lease is lost.") + " " + outcome);
+        }
+        if (!survivors.isEmpty()) {
+            streams.tell(describe(survivors));
+        }
+        try {
+            lease.release().await();
+        } catch (TrivetException failure) {
+            streams.tell("'" + lease.key() + "' may stay taken until its lease expires. " + failure.getMessage());
+        }
+        return process.exitValue();
+    }
+
+    private static String describe(List<ProcessHandle> survivors) {
+        String ids = survivors.stream().map(survivor -> "" + survivor.pid()).collect(Collectors.joining(" "));
+        return "These processes of the command could not be stopped, and still run without the lease: " + ids
+                + ". They may belong to another user. Stop them yourself.";
+    }
+
+    /**
+     * Stops the command if it still runs, its descendants, and the descendants that it had at an earlier signal.
+     *
+     * @return the processes that could not be stopped
+     */
+    private synchronized List<ProcessHandle> stop() {
+        List<ProcessHandle> survivors = tree.stop(killAfter);
+        relay.destroyForcibly();
+        return survivors;
+    }
+}

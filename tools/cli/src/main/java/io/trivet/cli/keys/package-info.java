@@ -1,0 +1,2 @@
+/** The commands for keys, transactions and locks. */
+package io.trivet.cli.keys;
