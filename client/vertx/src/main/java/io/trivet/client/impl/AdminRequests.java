@@ -2,7 +2,14 @@ package io.trivet.client.impl;
 
 import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetAdmin;
-import io.trivet.client.impl.NodeRequest.Kind;
+import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.NodeRequest;
+import io.trivet.client.impl.call.NodeRequest.Kind;
+import io.trivet.client.impl.call.NodeResponse;
+import io.trivet.client.impl.call.OptionsCheck;
+import io.trivet.client.impl.call.RemoteNode;
+import io.trivet.client.impl.call.RequestUri;
+import io.trivet.client.impl.call.WriteCertainty;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

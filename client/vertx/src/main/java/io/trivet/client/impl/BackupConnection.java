@@ -1,6 +1,10 @@
 package io.trivet.client.impl;
 
 import io.trivet.client.BackupDownload;
+import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.FailedAttempts;
+import io.trivet.client.impl.call.Problem;
+import io.trivet.client.impl.call.RemoteNode;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

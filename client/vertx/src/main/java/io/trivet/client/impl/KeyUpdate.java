@@ -4,6 +4,8 @@ import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Transaction;
+import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.OptionsCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

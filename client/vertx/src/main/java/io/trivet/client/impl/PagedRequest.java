@@ -1,5 +1,11 @@
 package io.trivet.client.impl;
 
+import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.NodeRequest;
+import io.trivet.client.impl.call.NodeResponse;
+import io.trivet.client.impl.call.Problem;
+import io.trivet.client.impl.call.RequestUri;
+import io.trivet.client.impl.call.WriteCertainty;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;

@@ -3,6 +3,7 @@ package io.trivet.client.impl;
 import io.trivet.api.KeyValue;
 import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteResult;
+import io.trivet.client.impl.key.OperationJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

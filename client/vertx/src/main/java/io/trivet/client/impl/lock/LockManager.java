@@ -1,0 +1,93 @@
+package io.trivet.client.impl.lock;
+
+import io.trivet.client.Lease;
+import io.trivet.client.LockRequest;
+import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Tracks the lock requests and owned keys of one client, so that closing the client releases them. */
+public final class LockManager {
+    private final CallDispatcher dispatcher;
+    private final OwnedKeys ownedKeys;
+    // The monitor guards these two fields.
+    private final Set<LockAcquisition> requests = new HashSet<>();
+    private boolean closed;
+
+    public LockManager(CallDispatcher dispatcher) {
+        this.dispatcher = dispatcher;
+        this.ownedKeys = new OwnedKeys(dispatcher);
+        // If Vert.x closes the client, the connections close at the same time. The leases then have to expire.
+        dispatcher.onClose(() -> stopAdmitting().forEach(request -> request.abort(Problem.closed())));
+    }
+
+    CallDispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    synchronized LockRequest request(LockSpec spec, long waitMillis) {
+        LockAcquisition request = new LockAcquisition(dispatcher, spec, waitMillis);
+        if (closed) {
+            request.abort(Problem.closed());
+        } else if (requests.size() >= dispatcher.options().getMaxPendingCalls()) {
+            request.abort(Problem.local(
+                    "client-overloaded",
+                    "The client holds or awaits too many locks. Release some, or raise 'maxPendingCalls'."));
+        } else {
+            requests.add(request);
+            request.ended().onComplete(ended -> forget(request));
+            boolean crowded = requests.size() > dispatcher.options().getMaxConnections();
+            dispatcher.context().runOnContext(now -> request.start(crowded));
+        }
+        return request;
+    }
+
+    public Future<Lease> putOwned(LockSpec spec, Buffer value, String contentType) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : dispatcher.forCaller(
+                        ownedKeys.create(spec, value, contentType).map(lease -> track(spec, lease)));
+    }
+
+    private synchronized Lease track(LockSpec spec, RenewedLease lease) {
+        LockAcquisition request = new LockAcquisition(dispatcher, spec, 0);
+        request.hold(lease);
+        requests.add(request);
+        request.ended().onComplete(ended -> forget(request));
+        if (closed) {
+            request.abort(Problem.closed());
+        }
+        return lease;
+    }
+
+    private synchronized void forget(LockAcquisition request) {
+        requests.remove(request);
+    }
+
+    private synchronized List<LockAcquisition> stopAdmitting() {
+        closed = true;
+        return List.copyOf(requests);
+    }
+
+    /** Releases all locks within the client's timeout, and then closes the client. Other leases expire. */
+    public Future<Void> releaseAllAndClose() {
+        List<LockAcquisition> open = stopAdmitting();
+        if (open.isEmpty() || dispatcher.isClosed()) {
+            return dispatcher.close();
+        }
+        Promise<Void> released = dispatcher.context().promise();
+        Future.join(open.stream().map(LockAcquisition::ended).toList())
+                .<Void>mapEmpty()
+                .onComplete(released);
+        dispatcher.context().runOnContext(now -> open.forEach(request -> request.abort(Problem.closed())));
+        return dispatcher.forCaller(released.future()
+                .timeout(dispatcher.options().getTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                .transform(over -> dispatcher.close()));
+    }
+}
