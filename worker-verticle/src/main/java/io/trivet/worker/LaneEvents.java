@@ -8,7 +8,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.watch.WatchFeed;
-import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.json.Json;
 import java.util.HashSet;
 import java.util.Map;

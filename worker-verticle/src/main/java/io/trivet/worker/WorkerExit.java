@@ -5,7 +5,7 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ProcessExit;
 import io.trivet.postgres.PostgresException;
 import io.trivet.server.NodeMain;
-import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.connection.StoreException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;

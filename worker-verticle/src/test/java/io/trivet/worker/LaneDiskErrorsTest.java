@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
-import io.trivet.worker.store.StoreException;
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreException.Kind;
 import org.junit.jupiter.api.Test;
 
 class LaneDiskErrorsTest {

@@ -18,7 +18,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.MembershipSamples;
-import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.connection.StoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

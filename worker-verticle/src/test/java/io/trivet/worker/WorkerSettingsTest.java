@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
-import io.trivet.worker.store.PostgresLogin;
-import io.trivet.worker.store.StoreSettings;
+import io.trivet.worker.store.connection.PostgresLogin;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
 import java.nio.file.Path;

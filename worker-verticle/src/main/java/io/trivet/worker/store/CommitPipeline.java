@@ -1,6 +1,8 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.Scheduler;
+import io.trivet.worker.store.connection.StoreContext;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.PreparedStatement;
 import io.vertx.sqlclient.Row;

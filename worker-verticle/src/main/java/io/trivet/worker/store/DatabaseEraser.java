@@ -1,6 +1,13 @@
 package io.trivet.worker.store;
 
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.OldSessionTerminator;
+import io.trivet.worker.store.connection.PostgresConnections;
+import io.trivet.worker.store.connection.PostgresServerCheck;
+import io.trivet.worker.store.connection.PromotedDatabaseCheck;
+import io.trivet.worker.store.connection.StoreContext;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,9 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.upgrade.Release;
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.PromotedDatabaseCheck;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.pgclient.PgException;

@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;

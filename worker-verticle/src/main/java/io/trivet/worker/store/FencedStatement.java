@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;

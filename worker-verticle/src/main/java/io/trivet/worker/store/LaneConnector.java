@@ -1,6 +1,12 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.worker.store.connection.OldSessionTerminator;
+import io.trivet.worker.store.connection.PostgresConnections;
+import io.trivet.worker.store.connection.PostgresServerCheck;
+import io.trivet.worker.store.connection.PromotedDatabaseCheck;
+import io.trivet.worker.store.connection.StoreContext;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.PreparedStatement;

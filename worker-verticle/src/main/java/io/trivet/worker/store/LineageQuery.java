@@ -2,7 +2,8 @@ package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.RestoredDatabaseCheck;
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;

@@ -5,6 +5,8 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.worker.store.connection.StoreContext;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;

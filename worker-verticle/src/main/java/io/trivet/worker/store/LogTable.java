@@ -3,6 +3,7 @@ package io.trivet.worker.store;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.PreparedQuery;
 import io.vertx.sqlclient.RowSet;

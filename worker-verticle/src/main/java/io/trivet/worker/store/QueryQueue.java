@@ -1,6 +1,7 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.Scheduler;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;

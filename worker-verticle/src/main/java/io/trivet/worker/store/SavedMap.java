@@ -1,6 +1,8 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.worker.store.connection.PostgresConnections;
+import io.trivet.worker.store.connection.StoreContext;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.util.Optional;

@@ -7,6 +7,8 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.worker.store.connection.StoreContext;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.upgrade.Release;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;

@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.postgres.PostgresServer;
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreException.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

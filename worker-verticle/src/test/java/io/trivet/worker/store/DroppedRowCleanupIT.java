@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.trivet.worker.store.connection.StoreSettings;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

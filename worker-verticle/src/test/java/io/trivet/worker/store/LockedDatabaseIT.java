@@ -12,6 +12,8 @@ import io.trivet.postgres.PostgresServer;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.SettingGroup;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.trivet.worker.store.connection.PostgresSettings;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.fixture.Waits;
 import io.trivet.postgres.PostgresAccess;
+import io.trivet.worker.store.connection.PostgresConnections;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.pgclient.PgConnectOptions;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -12,6 +12,7 @@ import io.trivet.postgres.PostgresServer;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.time.Duration;

@@ -4,8 +4,10 @@ import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.worker.store.StoreException.Kind;
 import io.trivet.worker.store.TestDatabase.WorkerRun;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.worker.store.connection.PostgresConnections;
 import io.vertx.pgclient.PgConnection;
 import java.util.Collections;
 import java.util.List;

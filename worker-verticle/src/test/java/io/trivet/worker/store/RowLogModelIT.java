@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;

@@ -16,6 +16,8 @@ import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
 import io.trivet.core.data.WriteReply;
+import io.trivet.worker.store.connection.StoreException;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.util.List;

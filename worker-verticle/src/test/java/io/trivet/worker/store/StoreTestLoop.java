@@ -5,6 +5,7 @@ import static io.trivet.fixture.Waits.await;
 import io.trivet.core.Scheduler;
 import io.trivet.fixture.Waits;
 import io.trivet.scheduler.VertxScheduler;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

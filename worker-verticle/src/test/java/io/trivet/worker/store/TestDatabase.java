@@ -4,6 +4,8 @@ import io.trivet.core.data.DatabaseLineage;
 import io.trivet.fixture.Waits;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
+import io.trivet.worker.store.connection.StoreContext;
+import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;

@@ -11,6 +11,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.fixture.Waits;
+import io.trivet.worker.store.connection.StoreSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

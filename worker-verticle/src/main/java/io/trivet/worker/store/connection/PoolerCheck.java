@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;

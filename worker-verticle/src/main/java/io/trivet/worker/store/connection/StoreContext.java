@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.trivet.core.Scheduler;
 import io.vertx.core.Vertx;

@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.settings.Configuration;
@@ -116,7 +116,7 @@ public final class PostgresSettings {
     }
 
     /** Returns the options that need no file. The empty password replaces the driver's default password. */
-    PgConnectOptions options() {
+    public PgConnectOptions options() {
         PgConnectOptions options = new PgConnectOptions();
         dataDir().ifPresent(own -> options.addProperty(PostgresServerCheck.LOCK_HOLDER_SETTING, "true"));
         return options.setHost(

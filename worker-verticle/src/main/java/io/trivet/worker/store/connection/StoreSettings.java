@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 /**
  * The limits and timeouts of a store. Only {@code database} affects safety.
@@ -6,7 +6,7 @@ package io.trivet.worker.store;
  * @param maxBatchDelayMillis the longest time that a busy lane delays a statement to grow its batch
  * @param batchRows the row limit of a statement, which a single write may exceed
  * @param batchBytes a statement accepts no more writes once it has this size
- * @param cleanupRows the number of rows that {@link DroppedRowCleanup} deletes at a time
+ * @param cleanupRows the number of rows that {@code DroppedRowCleanup} deletes at a time
  * @param responseTimeoutSeconds a connection that does not respond for this long counts as lost
  */
 public record StoreSettings(
@@ -46,7 +46,7 @@ public record StoreSettings(
     }
 
     /**
-     * The limits of a lane's {@link RowLog}.
+     * The limits of a lane's {@code RowLog}.
      *
      * @param minRowsPerSecond a lane with fewer writes does not use the log
      */
@@ -62,7 +62,7 @@ public record StoreSettings(
             return new Log(Math.min(heapBytes, MAX_HEAP_BYTES), CHECKPOINT_MILLIS, MIN_ROWS_PER_SECOND);
         }
 
-        long maxLoggedBytes() {
+        public long maxLoggedBytes() {
             return 4 * heapBytes;
         }
     }

@@ -1,6 +1,6 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
@@ -14,9 +14,10 @@ import org.slf4j.LoggerFactory;
  * last commits. So the database stores the timeline that it was last used on, and each promotion of a standby starts
  * another timeline. A rejection changes nothing, so it holds for every later start too.
  */
-final class PromotedDatabaseCheck {
+public final class PromotedDatabaseCheck {
     /** Takes the timeline from the current WAL file, because the control file can lag behind after a failover. */
-    static final String TIMELINE = "('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::bigint";
+    public static final String TIMELINE =
+            "('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::bigint";
 
     private static final Logger LOG = LoggerFactory.getLogger(PromotedDatabaseCheck.class);
 
@@ -26,7 +27,7 @@ final class PromotedDatabaseCheck {
     private PromotedDatabaseCheck() {}
 
     /** Also fails on a standby, which has no current WAL file. */
-    static Future<Void> require(PgConnection connection, StoreSettings.Database settings) {
+    public static Future<Void> require(PgConnection connection, StoreSettings.Database settings) {
         return connection
                 .query("select timeline as accepted, " + TIMELINE + " as found from node")
                 .execute()

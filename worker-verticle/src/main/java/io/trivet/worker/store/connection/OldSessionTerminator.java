@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
@@ -7,16 +7,16 @@ import io.vertx.sqlclient.Tuple;
 /**
  * Finds and terminates the PostgreSQL sessions that an earlier process or connection has left behind.
  *
- * <p>Safety does not depend on this, because the {@link Fence} blocks those sessions. But a session that hangs inside a
+ * <p>Safety does not depend on this, because the {@code Fence} blocks those sessions. But a session that hangs inside a
  * statement holds the fence's row lock, which prevents raising the fence.
  *
  * <p>Other workers may use other schemas of the same database. So the labels and the lock name the schema.
  */
-final class OldSessionTerminator {
+public final class OldSessionTerminator {
     /** Starts the {@code application_name} of every session, so that a successor can find the session. */
-    static final String LABEL_PREFIX = "trivet ";
+    public static final String LABEL_PREFIX = "trivet ";
 
-    static final String LOCK_LABEL = LABEL_PREFIX + "anchor";
+    public static final String LOCK_LABEL = LABEL_PREFIX + "anchor";
 
     /** Separates the label from the schema in an {@code application_name}. */
     static final String BEFORE_SCHEMA = " in ";
@@ -47,7 +47,7 @@ final class OldSessionTerminator {
     private OldSessionTerminator() {}
 
     /** Tries to take the advisory lock that marks the worker that owns the schema. The lock ends with its session. */
-    static Future<Boolean> tryLock(PgConnection connection) {
+    public static Future<Boolean> tryLock(PgConnection connection) {
         return connection
                 .preparedQuery(TRY_LOCK)
                 .execute(Tuple.of(LOCK_ID))
@@ -55,7 +55,7 @@ final class OldSessionTerminator {
     }
 
     /** Takes the ownership lock, and terminates its holder if necessary. The process that started later wins. */
-    static Future<Void> seizeLock(PgConnection connection) {
+    public static Future<Void> seizeLock(PgConnection connection) {
         return tryLock(connection)
                 .compose(locked -> locked
                         ? Future.succeededFuture(true)
@@ -72,7 +72,7 @@ final class OldSessionTerminator {
     }
 
     /** Terminates all other sessions whose label has this prefix. Waits briefly for each, and ignores survivors. */
-    static Future<Void> terminateSessions(PgConnection connection, String labelPrefix) {
+    public static Future<Void> terminateSessions(PgConnection connection, String labelPrefix) {
         return connection
                 .preparedQuery(TERMINATE_SESSIONS)
                 .execute(Tuple.of(labelPrefix, SESSION_WAIT_MILLIS, BEFORE_SCHEMA))
@@ -80,23 +80,23 @@ final class OldSessionTerminator {
                 .mapEmpty();
     }
 
-    static String commitLabel(int lane) {
+    public static String commitLabel(int lane) {
         return lanePrefix(lane) + "commits";
     }
 
-    static String readLabel(int lane) {
+    public static String readLabel(int lane) {
         return lanePrefix(lane) + "reads";
     }
 
-    static String listLabel(int lane) {
+    public static String listLabel(int lane) {
         return lanePrefix(lane) + "lists";
     }
 
-    static String scanLabel(int lane) {
+    public static String scanLabel(int lane) {
         return lanePrefix(lane) + "scans";
     }
 
-    static String lanePrefix(int lane) {
+    public static String lanePrefix(int lane) {
         return LABEL_PREFIX + "lane " + lane + " ";
     }
 }

@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;

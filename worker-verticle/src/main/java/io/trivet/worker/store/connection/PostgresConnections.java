@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnectOptions;
@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Opens connections with fixed session settings, so that server and role defaults cannot change our statements. */
-final class PostgresConnections {
+public final class PostgresConnections {
     private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
-    static final Map<String, String> SESSION_SETTINGS = Map.ofEntries(
+    public static final Map<String, String> SESSION_SETTINGS = Map.ofEntries(
             // POSTGRES_SCHEMA replaces this default.
             Map.entry("search_path", StoreSettings.Database.DEFAULT.schema()),
             Map.entry("client_min_messages", "error"),
@@ -43,7 +43,7 @@ final class PostgresConnections {
      * @param label starts the session's {@code application_name}, by which {@link OldSessionTerminator} finds it
      * @param pipelined the maximum number of statements in flight
      */
-    static Future<PgConnection> open(StoreContext context, String label, int pipelined) {
+    public static Future<PgConnection> open(StoreContext context, String label, int pipelined) {
         PgConnectOptions server = context.server().get();
         Map<String, String> session = new HashMap<>(server.getProperties());
         session.putAll(SESSION_SETTINGS);
@@ -81,7 +81,7 @@ final class PostgresConnections {
         return connection;
     }
 
-    static Future<Map<String, PreparedStatement>> prepare(PgConnection connection, List<String> statements) {
+    public static Future<Map<String, PreparedStatement>> prepare(PgConnection connection, List<String> statements) {
         Map<String, PreparedStatement> prepared = new HashMap<>();
         Future<Void> all = Future.succeededFuture();
         for (String sql : statements) {
@@ -94,7 +94,7 @@ final class PostgresConnections {
     }
 
     /** Waits only briefly and never fails. A hung server processes the close request when it resumes. */
-    static Future<Void> close(PgConnection connection) {
+    public static Future<Void> close(PgConnection connection) {
         return connection
                 .close()
                 .timeout(CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)

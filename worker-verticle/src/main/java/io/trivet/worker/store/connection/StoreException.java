@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.trivet.telemetry.NetworkErrors;
 import io.vertx.core.Future;
@@ -59,12 +59,12 @@ public final class StoreException extends RuntimeException {
         return kind;
     }
 
-    static <T> Future<T> failedFuture(Throwable cause) {
+    public static <T> Future<T> failedFuture(Throwable cause) {
         return Future.failedFuture(from(cause));
     }
 
     /** Classifies a failure of the driver or the server. */
-    static StoreException from(Throwable cause) {
+    public static StoreException from(Throwable cause) {
         if (cause instanceof StoreException failure) {
             return failure;
         }
@@ -113,19 +113,19 @@ public final class StoreException extends RuntimeException {
         return new StoreException(kind, "cannot connect to " + where + ": " + explanation.orElse(reason), cause);
     }
 
-    static StoreException timedOut(long seconds) {
+    public static StoreException timedOut(long seconds) {
         return new StoreException(Kind.UNAVAILABLE, "PostgreSQL has not answered for " + seconds + " s");
     }
 
-    static StoreException closed() {
+    public static StoreException closed() {
         return new StoreException(Kind.UNAVAILABLE, "the connection to PostgreSQL was closed");
     }
 
-    static StoreException fenced() {
+    public static StoreException fenced() {
         return new StoreException(Kind.FENCED, "a newer connection to the database has replaced this connection");
     }
 
-    static StoreException outOfOrder() {
+    public static StoreException outOfOrder() {
         return new StoreException(Kind.STATEMENT_FAILED, "PostgreSQL answered statements out of order");
     }
 }

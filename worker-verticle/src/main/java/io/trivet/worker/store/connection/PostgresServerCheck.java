@@ -1,7 +1,7 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.trivet.postgres.OwnPostgres;
-import io.trivet.worker.store.StoreException.Kind;
+import io.trivet.worker.store.connection.StoreException.Kind;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks that a PostgreSQL server has a supported version, commits durably, has space and may be used. */
-final class PostgresServerCheck {
+public final class PostgresServerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresServerCheck.class);
 
     /** Marks the sessions of a process with {@code DATA_DIR}, which locks the database before it changes anything. */
@@ -49,7 +49,7 @@ final class PostgresServerCheck {
      * @param unsafeSettings the settings that were tolerated
      * @param locked whether this check keeps all other processes away from the server (F11)
      */
-    record Passed(List<String> unsafeSettings, boolean locked) {}
+    public record Passed(List<String> unsafeSettings, boolean locked) {}
 
     private PostgresServerCheck() {}
 
@@ -57,7 +57,7 @@ final class PostgresServerCheck {
      * Fails if another node has locked the server, or if the server can lose commits and that is not allowed. Also
      * pins the session's {@code synchronous_commit}, because the server's configuration may change later.
      */
-    static Future<Passed> requireSafe(PgConnection connection, StoreSettings.Database database) {
+    public static Future<Passed> requireSafe(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(READ_SETTINGS)
                 .execute()
@@ -115,7 +115,7 @@ final class PostgresServerCheck {
         return unsafeSettings;
     }
 
-    static Future<Void> warnWithoutChecksums(PgConnection connection) {
+    public static Future<Void> warnWithoutChecksums(PgConnection connection) {
         return connection.query("show data_checksums").execute().map(found -> {
             if (found.iterator().next().getString(0).equals("off")) {
                 LOG.warn("PostgreSQL's data checksums are off, so damage on the disk goes unnoticed."
@@ -126,7 +126,7 @@ final class PostgresServerCheck {
     }
 
     /** On a full disk, a lane would connect, take leaderships and lose them again in an endless loop. */
-    static Future<Void> requireDiskSpace(PgConnection connection) {
+    public static Future<Void> requireDiskSpace(PgConnection connection) {
         return connection
                 .query(PROBE_DISK_SPACE)
                 .execute()

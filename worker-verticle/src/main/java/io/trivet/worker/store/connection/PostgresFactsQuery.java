@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
@@ -9,7 +9,7 @@ import io.vertx.sqlclient.Row;
 import java.util.Optional;
 
 /** Describes a PostgreSQL server for {@code trivet doctor}. It needs no privileges, and takes no lock on a table. */
-final class PostgresFactsQuery {
+public final class PostgresFactsQuery {
     /**
      * Servers from one disk image have the same system identifier, so the id includes the start time in microseconds.
      * {@code synchronous_commit} is read as a new session would get it, because this session has pinned its value.
@@ -57,7 +57,7 @@ final class PostgresFactsQuery {
 
     private PostgresFactsQuery() {}
 
-    static Future<Postgres> read(PgConnection connection, StoreSettings.Database database) {
+    public static Future<Postgres> read(PgConnection connection, StoreSettings.Database database) {
         return connection
                 .query(SQL)
                 .execute()

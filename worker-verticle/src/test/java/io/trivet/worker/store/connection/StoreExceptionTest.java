@@ -1,4 +1,4 @@
-package io.trivet.worker.store;
+package io.trivet.worker.store.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
