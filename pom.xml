@@ -693,7 +693,7 @@
                 </goals>
                 <configuration>
                   <skip>${release.skipLibrary}</skip>
-                  <excludePackageNames>*.impl</excludePackageNames>
+                  <excludePackageNames>*.impl:*.impl.*</excludePackageNames>
                   <doclint>all,-missing</doclint>
                   <locale>en</locale>
                   <detectOfflineLinks>false</detectOfflineLinks>

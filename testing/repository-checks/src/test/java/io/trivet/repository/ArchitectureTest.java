@@ -94,9 +94,11 @@ final class ArchitectureTest {
             modules.put(packageOf(file), moduleOf(file));
         }
         for (Path file : productFiles()) {
-            // A library's interface creates its implementation, so these two packages use each other.
-            int position = order.indexOf(packageOf(file).replaceFirst("\\.impl$", ""));
+            int position = order.indexOf(packageOf(file));
+            // A library's interface creates its implementation, so these packages use each other.
+            String publicApi = packageOf(file).replaceFirst("\\.impl\\b.*", "");
             findAll(file, USED_PACKAGE).stream()
+                    .filter(used -> !used.equals(publicApi))
                     .filter(used -> moduleOf(file).equals(modules.get(used)) && order.indexOf(used) < position)
                     .distinct()
                     .forEach(used -> found.add(file.getFileName() + " uses " + used));

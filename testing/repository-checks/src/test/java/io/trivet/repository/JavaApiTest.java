@@ -68,7 +68,7 @@ final class JavaApiTest {
             Set<String> packages = new HashSet<>();
             task.parse().forEach(unit -> packages.add(unit.getPackageName().toString()));
             packages.stream()
-                    .filter(name -> !name.endsWith(".impl"))
+                    .filter(name -> !name.contains(".impl"))
                     .forEach(name -> addTypesIn(task.getElements().getPackageElement(name)));
         }
         ApiBaseline.verify("java-api.txt", facts);
