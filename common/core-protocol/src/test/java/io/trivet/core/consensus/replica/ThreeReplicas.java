@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.replica;
 
+import io.trivet.core.consensus.leader.LaneResources;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
@@ -25,6 +26,7 @@ final class ThreeReplicas {
 
     final ManualScheduler scheduler = new ManualScheduler();
     final DelayedStorage storage = new DelayedStorage(new InMemoryStorage(new InMemoryRows(0)));
+    final LaneResources lane = new LaneResources(environment(SELF));
     final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
 
     /** The requests that worker 1 has sent. */
@@ -53,8 +55,7 @@ final class ThreeReplicas {
                     @Override
                     public void onRecovered() {}
                 });
-        replicas.put(
-                SELF, LaneReplicas.open(environment(SELF), monitored, p -> true).result());
+        replicas.put(SELF, LaneReplicas.open(lane, monitored, p -> true).result());
         for (int other = OTHER; other <= 3; other++) {
             InMemoryStorage memory = new InMemoryStorage(new InMemoryRows(0));
             replicas.put(
