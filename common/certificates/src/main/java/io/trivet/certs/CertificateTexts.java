@@ -41,6 +41,9 @@ public final class CertificateTexts {
         CertificateAuthority authority = new CertificateAuthority(
                 certificate(authorityFiles, IssuedCertificate.TRUSTED_FILE),
                 PemStorage.parseKey(authorityFiles.getOrDefault(AUTHORITY_KEY_FILE, ""), AUTHORITY_KEY_FILE));
+        if (!CertificateAuthority.isKeyOf(authority.key(), authority.certificate())) {
+            throw new CertsException("ca.key does not match ca.crt. Restore the matching key.");
+        }
         if (!current.isEmpty()) {
             X509Certificate old = certificate(current, IssuedCertificate.CERTIFICATE_FILE);
             boolean due = old.getNotAfter().toInstant().isBefore(now.plus(LIFETIME.dividedBy(2)))

@@ -178,6 +178,15 @@ final class CertsCommandTest {
     }
 
     @Test
+    void signsNothingWithAWrongKey() throws IOException {
+        run("create w1");
+        String before = Files.readString(out.resolve("w1/tls.crt"));
+        Files.copy(out.resolve("w1/tls.key"), out.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
+        assertFails("renew", "Restore the matching file");
+        assertEquals(before, Files.readString(out.resolve("w1/tls.crt")));
+    }
+
+    @Test
     void reportsExpiry() {
         CertificateAuthority authority = CertificateAuthority.create(Duration.ofDays(5));
         PemStorage.writeKey(out.resolve("ca.key"), authority.key());

@@ -55,6 +55,16 @@ final class ClusterSecretsTest {
     }
 
     @Test
+    void aDamagedOrWrongKeyOfTheAuthorityReplacesNoCertificate() {
+        String certificate = stored.get("demo-authority").get("ca.crt");
+        for (String key : List.of("damaged", stored.get("demo-certs").get("tls.key"))) {
+            stored.put("demo-authority", Map.of("ca.crt", certificate, "ca.key", key));
+            assertEquals(List.of(), update(SIMPLE, 370));
+            assertTrue(problems.get(0).contains("is damaged: ca.key"), problems.toString());
+        }
+    }
+
+    @Test
     void aMissingBackupSecretIsReported() {
         String spec = "{image: a, backup: {to: 's3://bucket/trivet/', secret: keys}}";
         update(spec, 0);
