@@ -36,10 +36,10 @@
     <module>client/api</module>
     <module>client/vertx</module>
     <module>client/blocking</module>
-    <module>backup</module>
-    <module>cli</module>
-    <module>operator</module>
-    <module>local-cluster/launcher</module>
+    <module>tools/backup</module>
+    <module>tools/cli</module>
+    <module>tools/operator</module>
+    <module>tools/local-cluster</module>
     <module>deploy/distribution</module>
     <module>integrations/junit5</module>
     <module>integrations/shared-data</module>
@@ -76,6 +76,7 @@
     <awaitility.version>4.4.1</awaitility.version>
     <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <shedlock.version>7.10.1</shedlock.version>
     <!-- These two only run the test suites of ShedLock and Vert.x. -->
@@ -96,6 +97,7 @@
 
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <flatten-maven-plugin.version>1.10.1</flatten-maven-plugin.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jdeb.version>1.15</jdeb.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
     <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
@@ -123,6 +125,8 @@
     <tests.quickForks>1</tests.quickForks>
     <!-- Many tests log failures that they cause on purpose. Their output is in target/*-reports. -->
     <tests.hideOutput>true</tests.hideOutput>
+    <!-- The profile "coverage" puts its agent here. -->
+    <tests.agent/>
     <tests.skipQuick>false</tests.skipQuick>
     <excludedGroups>long</excludedGroups>
     <!-- The SBOM takes several seconds. SECURITY.md has the command that writes it. -->
@@ -249,6 +253,11 @@
         <version>${aws-lightweight-client.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -344,7 +353,7 @@
             <skip>${tests.skipQuick}</skip>
             <!-- Every module starts new JVMs, and these options shorten their start. -->
             <argLine>-XX:+UseSerialGC -Xmn32m -XX:-UsePerfData -XX:CompileThresholdScaling=3
-              -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+              -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote @{tests.agent}</argLine>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
@@ -573,6 +582,79 @@
       </properties>
     </profile>
 
+    <!-- Records which code the tests execute: testing/coverage -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <!-- All modules append to one file, because many tests run the code of other modules. -->
+              <destFile>${maven.multiModuleProjectDirectory}/target/coverage/jacoco.exec</destFile>
+              <includes>io.trivet.*</includes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>quick-tests</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>tests.agent</propertyName>
+                </configuration>
+              </execution>
+              <execution>
+                <id>slow-tests</id>
+                <goals>
+                  <goal>prepare-agent-integration</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- JaCoCo's own goal for such a report needs a further module that lists all others. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.jacoco</groupId>
+                <artifactId>org.jacoco.ant</artifactId>
+                <version>${jacoco.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>coverage</id>
+                <configuration>
+                  <target>
+                    <taskdef name="report" classname="org.jacoco.ant.ReportTask"/>
+                    <report>
+                      <executiondata>
+                        <file file="target/coverage/jacoco.exec"/>
+                      </executiondata>
+                      <structure name="Trivet">
+                        <classfiles>
+                          <fileset dir="." includes="**/target/classes/**/*.class" excludes="examples/ target/ testing/"/>
+                        </classfiles>
+                        <sourcefiles encoding="UTF-8">
+                          <dirset dir="." includes="**/src/main/java" excludes="**/target/"/>
+                        </sourcefiles>
+                      </structure>
+                      <html destdir="target/coverage"/>
+                      <xml destfile="target/coverage/jacoco.xml"/>
+                    </report>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Builds everything that gets published into target/release, without tests: ./mvnw -Prelease package -->
     <profile>
       <id>release</id>
@@ -611,7 +693,7 @@
                 </goals>
                 <configuration>
                   <skip>${release.skipLibrary}</skip>
-                  <excludePackageNames>*.impl</excludePackageNames>
+                  <excludePackageNames>*.impl:*.impl.*</excludePackageNames>
                   <doclint>all,-missing</doclint>
                   <locale>en</locale>
                   <detectOfflineLinks>false</detectOfflineLinks>

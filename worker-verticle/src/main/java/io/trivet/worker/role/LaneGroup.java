@@ -4,7 +4,7 @@ import io.trivet.core.watch.WatchFeed;
 import io.trivet.node.ClusterNode;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.transport.message.EventBusAddresses;
-import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

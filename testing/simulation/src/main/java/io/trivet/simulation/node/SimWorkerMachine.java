@@ -15,7 +15,7 @@ import io.trivet.worker.role.LaneLoop;
 import io.trivet.worker.role.Worker;
 import io.trivet.worker.role.WorkerMachine;
 import io.trivet.worker.role.WorkerState;
-import io.trivet.worker.store.StoreException;
+import io.trivet.worker.store.connection.StoreException;
 import io.trivet.worker.store.WorkerDatabase;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;

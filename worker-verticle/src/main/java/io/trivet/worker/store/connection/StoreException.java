@@ -1,0 +1,131 @@
+package io.trivet.worker.store.connection;
+
+import io.trivet.telemetry.NetworkErrors;
+import io.vertx.core.Future;
+import io.vertx.core.VertxException;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+
+/** A failure that makes a store unusable. Writes that were in flight have an unknown outcome. */
+public final class StoreException extends RuntimeException {
+    /** Determines how the worker reacts. */
+    public enum Kind {
+        /** The connection broke, hung or could not be opened. Reconnect. */
+        UNAVAILABLE,
+        /** PostgreSQL returned an error or an unexpected result. Reconnect. */
+        STATEMENT_FAILED,
+        /** Another connection has raised the fence. Reconnect, which reveals whether another process did so. */
+        FENCED,
+        /** The database was replaced, or taken over by another process. Exit. */
+        NOT_OURS,
+        /** The database may lack acknowledged commits, after a restore or a failover. Exit. */
+        OUTDATED,
+        /** An I/O error, which may be transient. Reconnect, but exit if it keeps happening. */
+        DISK_ERROR,
+        /** Stored data is permanently unreadable. Exit, so that other workers take over. */
+        DAMAGED,
+        /** The database has a cluster version that this release does not support. The worker cannot start. */
+        OTHER_RELEASE,
+        /** The server's version, configuration or schema is unacceptable. The worker cannot start. */
+        UNSUPPORTED
+    }
+
+    /** PostgreSQL's SQLSTATE codes. The first two are prefixes. */
+    private static final String CONNECTION = "08";
+
+    private static final String SHUTDOWN = "57P";
+    private static final String LOCK_TIMEOUT = "55P03";
+    private static final String DISK_FULL = "53100";
+    private static final String DISK_ERROR = "58030";
+    private static final String FILE_MISSING = "58P01";
+    /** Corrupt data, a corrupt index, or a missing file. */
+    private static final Set<String> DAMAGE = Set.of("XX001", "XX002", FILE_MISSING);
+
+    private final Kind kind;
+
+    public StoreException(Kind kind, String message) {
+        this(kind, message, null);
+    }
+
+    public StoreException(Kind kind, String message, Throwable cause) {
+        super(message, cause, false, false);
+        this.kind = kind;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public static <T> Future<T> failedFuture(Throwable cause) {
+        return Future.failedFuture(from(cause));
+    }
+
+    /** Classifies a failure of the driver or the server. */
+    public static StoreException from(Throwable cause) {
+        if (cause instanceof StoreException failure) {
+            return failure;
+        }
+        if (cause instanceof PgException error) {
+            return from(error);
+        }
+        if (cause instanceof RuntimeException && !(cause instanceof VertxException)) {
+            return new StoreException(Kind.STATEMENT_FAILED, "unexpected response from PostgreSQL: " + cause, cause);
+        }
+        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL cannot be reached: " + describe(cause), cause);
+    }
+
+    private static StoreException from(PgException error) {
+        String state = String.valueOf(error.getSqlState());
+        if (state.equals(LOCK_TIMEOUT)) {
+            return new StoreException(
+                    Kind.UNAVAILABLE, "timed out waiting for a lock that another PostgreSQL session holds", error);
+        }
+        if (state.equals(DISK_FULL)) {
+            return new StoreException(
+                    Kind.STATEMENT_FAILED, "PostgreSQL's disk is full: " + error.getErrorMessage(), error);
+        }
+        if (DAMAGE.contains(state)) {
+            return new StoreException(
+                    Kind.DAMAGED, "the database is damaged: " + error.getErrorMessage() + " (" + state + ")", error);
+        }
+        String message = "PostgreSQL error: " + error.getErrorMessage() + " (" + state + ")";
+        if (state.equals(DISK_ERROR)) {
+            return new StoreException(Kind.DISK_ERROR, message, error);
+        }
+        boolean unavailable = state.startsWith(CONNECTION) || state.startsWith(SHUTDOWN);
+        return new StoreException(unavailable ? Kind.UNAVAILABLE : Kind.STATEMENT_FAILED, message, error);
+    }
+
+    private static String describe(Throwable cause) {
+        return cause instanceof TimeoutException ? "timed out" : NetworkErrors.describe(cause);
+    }
+
+    static StoreException unreachable(PgConnectOptions server, Throwable cause, Optional<String> explanation) {
+        StoreException failure = from(cause);
+        String reason = cause instanceof PgException ? failure.getMessage() : describe(cause);
+        String where = server.getHost() + ":" + server.getPort() + "/" + server.getDatabase();
+        // A file that is missing at connect time may be a library, which returns when its package is reinstalled.
+        boolean mayComeBack = cause instanceof PgException error && FILE_MISSING.equals(error.getSqlState());
+        Kind kind = mayComeBack ? Kind.UNAVAILABLE : failure.kind();
+        return new StoreException(kind, "cannot connect to " + where + ": " + explanation.orElse(reason), cause);
+    }
+
+    public static StoreException timedOut(long seconds) {
+        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL has not answered for " + seconds + " s");
+    }
+
+    public static StoreException closed() {
+        return new StoreException(Kind.UNAVAILABLE, "the connection to PostgreSQL was closed");
+    }
+
+    public static StoreException fenced() {
+        return new StoreException(Kind.FENCED, "a newer connection to the database has replaced this connection");
+    }
+
+    public static StoreException outOfOrder() {
+        return new StoreException(Kind.STATEMENT_FAILED, "PostgreSQL answered statements out of order");
+    }
+}
