@@ -11,8 +11,6 @@ import io.trivet.worker.role.LaneEnvironment;
 import io.trivet.worker.role.Worker;
 import io.trivet.worker.store.connection.PostgresSettings;
 import io.trivet.worker.store.connection.StoreSettings;
-import io.trivet.worker.store.connection.PostgresSettings;
-import io.trivet.worker.store.connection.StoreSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

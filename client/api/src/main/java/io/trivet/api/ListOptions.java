@@ -1,7 +1,6 @@
 package io.trivet.api;
 
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a list. */

@@ -110,12 +110,14 @@ public final class GatewayLoop {
     private Backend createBackend(NodeLoop scheduler, RpcEndpoint endpoint, RpcLeaderClient leaders) {
         AddressLookup directory = node.parts.membership().directory();
         return new Backend(
-                this::submit, this::run,
+                this::submit,
+                this::run,
                 new ClusterKeyListing(leaders, scheduler, search, scheduler.random()::nextLong),
                 new RpcStorageClient(endpoint, scheduler, node.parts.view(), directory),
                 node.parts.view(),
                 new RpcAdminClient(endpoint, node.parts.membership().nodeList(), scheduler, node.leave, node.isLeaving),
-                leaders, leaders,
+                leaders,
+                leaders,
                 node.telemetry,
                 scheduler.clock());
     }

@@ -51,8 +51,8 @@ public final class SiteManager {
         this.isActive = isActive;
         this.records = new SiteRecords(
                 server.node().openGateway(scheduler, server.node().endpoint())::submit);
-        this.connections = new SiteConnections(
-                new SiteHttpClient(vertx, settings), backend.linkRequests(), server.metrics());
+        this.connections =
+                new SiteConnections(new SiteHttpClient(vertx, settings), backend.linkRequests(), server.metrics());
         this.monitor = new SiteMonitor(server.metrics());
     }
 

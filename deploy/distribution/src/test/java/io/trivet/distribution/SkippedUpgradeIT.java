@@ -1,6 +1,5 @@
 package io.trivet.distribution;
 
-import io.trivet.transport.rpc.ClusterNetwork;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,10 +10,10 @@ import io.trivet.fixture.Waits;
 import io.trivet.settings.Configuration;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.cluster.ClusterSettings;
-import io.trivet.transport.cluster.JoinFailedException;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.HeartbeatCodec;
+import io.trivet.transport.rpc.ClusterNetwork;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -62,8 +61,7 @@ class SkippedUpgradeIT extends VertxRunFixture {
         JsonObject settings = cluster.controller();
         settings.fieldNames().retainAll(List.of("CLUSTER_PORT", "SEED_NODES"));
         Configuration configuration = Configuration.read(settings, Map.of(), List.of(ClusterSettings.GROUP));
-        ClusterConnection connection =
-                new ClusterConnection(vertx, "c1", ClusterSettings.read(configuration));
+        ClusterConnection connection = new ClusterConnection(vertx, "c1", ClusterSettings.read(configuration));
         Waits.await("starting the cluster", LIMIT, connection.start(new IdleListener()));
         return connection;
     }
@@ -92,7 +90,6 @@ class SkippedUpgradeIT extends VertxRunFixture {
     }
 
     private static final class IdleListener implements ClusterNetwork.Listener {
-        
 
         @Override
         public void onNodeExited(String session) {}

@@ -3,7 +3,6 @@ package io.trivet.worker.role;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.transport.message.EventBusAddresses;
-import io.trivet.worker.store.connection.StoreContext;
 
 /**
  * The dependencies and settings that a worker passes to one of its lanes.

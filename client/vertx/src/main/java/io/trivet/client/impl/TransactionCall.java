@@ -7,7 +7,6 @@ import io.trivet.client.impl.call.NodeRequest;
 import io.trivet.client.impl.call.Problem;
 import io.trivet.client.impl.call.RequestUri;
 import io.trivet.client.impl.call.WriteCertainty;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -21,8 +21,10 @@ final class NodeMutants {
             Mutant.of(
                     "a map voter enters an epoch before it has the map",
                     in("MapVoterClient").replace("node.heartbeat().mapVersion() >= requiredMapVersion", "true")),
-            Mutant.of("a dead worker is never replaced", in("LostWorkerDetector").remove("|| now - downSince.get(worker.identity()) >= replaceAfterMillis")),
-Mutant.of(
+            Mutant.of(
+                    "a dead worker is never replaced",
+                    in("LostWorkerDetector").remove("|| now - downSince.get(worker.identity()) >= replaceAfterMillis")),
+            Mutant.of(
                     "a leader reports a sync at its election",
                     in("LaneEvents").insertBefore("if (led.add(partition) &&", "onSynced(partition, ballot);")));
 

@@ -1,10 +1,10 @@
 package io.trivet.simulation.node;
 
-import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeList;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +49,21 @@ record HealingCheck(NodeCluster cluster) {
     }
 
     private boolean isMisplaced(ClusterMap map, WorkerSet voters) {
-List<WorkerInfo> active = cluster.workers().stream().flatMap(worker -> worker.number().flatMap(map::worker).stream())
-.filter(worker -> worker.state() == WorkerInfo.State.ACTIVE).toList();
-List<WorkerInfo> used = active.stream().filter(worker -> voters.contains(worker.number())).toList();
-return active.size() >= voters.size() && (used.size() < voters.size() || countZones(used) < countZones(active));
-}
+        List<WorkerInfo> active = cluster.workers().stream()
+                .flatMap(worker -> worker.number().flatMap(map::worker).stream())
+                .filter(worker -> worker.state() == WorkerInfo.State.ACTIVE)
+                .toList();
+        List<WorkerInfo> used = active.stream()
+                .filter(worker -> voters.contains(worker.number()))
+                .toList();
+        return active.size() >= voters.size() && (used.size() < voters.size() || countZones(used) < countZones(active));
+    }
 
-private static long countZones(List<WorkerInfo> workers) {return workers.stream().map(WorkerInfo::zone).distinct().count();}
+    private static long countZones(List<WorkerInfo> workers) {
+        return workers.stream().map(WorkerInfo::zone).distinct().count();
+    }
 
-private Optional<String> problemWith(ClusterMap map, int partition) {
+    private Optional<String> problemWith(ClusterMap map, int partition) {
         PartitionConfig config = map.config(partition);
         Map<Boolean, List<List<Row.Entry>>> rowsByVote = cluster.workers().stream()
                 .collect(Collectors.partitioningBy(
@@ -71,8 +77,10 @@ private Optional<String> problemWith(ClusterMap map, int partition) {
         if (partition == ClusterMap.MAP_PARTITION) {
             return Optional.empty();
         }
-        if (isMisplaced(map, config.voters())) {return Optional.of("stays on a drained worker, or in too few zones");}
-OptionalInt preferred = OptionalInt.of(map.assignment(partition).preferredLeader());
+        if (isMisplaced(map, config.voters())) {
+            return Optional.of("stays on a drained worker, or in too few zones");
+        }
+        OptionalInt preferred = OptionalInt.of(map.assignment(partition).preferredLeader());
         if (!cluster.nodes().get(0).process().node().view().leader(partition).equals(preferred)) {
             return Optional.of("is not led by its preferred leader");
         }

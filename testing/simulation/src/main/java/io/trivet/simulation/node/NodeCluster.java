@@ -37,7 +37,7 @@ final class NodeCluster extends TestedCluster {
     private Optional<SimNode> avoided = Optional.empty();
     private Consumer<SimNode> onNewMap = first -> {};
     private int nextIndex;
-private boolean hasMapQuorum = true;
+    private boolean hasMapQuorum = true;
 
     NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, boolean traced) {
         super(time, profile, new RunTrace(time, traced), new RunCounters(), random.oneIn(2));
@@ -68,10 +68,14 @@ private boolean hasMapQuorum = true;
     }
 
     void addNode(boolean isWorker) {
-        nodes.add(new SimNode(this, random.fork(), nextIndex++, isWorker));}
+        nodes.add(new SimNode(this, random.fork(), nextIndex++, isWorker));
+    }
 
-/** The node never returns. */
-void destroy(SimNode node) {node.process().kill(); nodes.remove(node);}
+    /** The node never returns. */
+    void destroy(SimNode node) {
+        node.process().kill();
+        nodes.remove(node);
+    }
 
     void onMap(SimNode at, ClusterMap map) {
         boolean isNew = map.version()
@@ -109,7 +113,8 @@ void destroy(SimNode node) {node.process().kill(); nodes.remove(node);}
     }
 
     /** The survivors of a recovery enter an epoch that no chosen map names yet. */
-    void setMapQuorum(boolean exists) {hasMapQuorum = exists;
+    void setMapQuorum(boolean exists) {
+        hasMapQuorum = exists;
     }
 
     boolean hasMapQuorum() {

@@ -17,7 +17,8 @@ final class NodeNemesis {
         PAUSE,
         STUTTER,
         KILL,
-        LEAVE, STOP,
+        LEAVE,
+        STOP,
         STALL_DATABASE,
         RESTART_DATABASE,
         BREAK_CONNECTIONS,
@@ -92,7 +93,7 @@ final class NodeNemesis {
             case KILL -> node.kill(millis);
             case LEAVE -> node.process().leave(() -> node.kill(millis));
             case STOP -> node.process().stopLanes(() -> node.kill(millis));
-case STALL_DATABASE -> node.database().ifPresent(database -> database.stall(millis));
+            case STALL_DATABASE -> node.database().ifPresent(database -> database.stall(millis));
             case RESTART_DATABASE -> node.database().ifPresent(database -> database.restart(millis));
             case BREAK_CONNECTIONS -> node.process().breakConnections();
             case CUT -> cut(node, List.of(random.pick(cluster.nodes())), millis);
@@ -131,7 +132,10 @@ case STALL_DATABASE -> node.database().ifPresent(database -> database.stall(mill
     private void loseDisk(SimNode node, int millis) {
         Optional.ofNullable(backups.get(node)).ifPresent(backup -> {
             backups.clear();
-if (cluster.workers().size() > 3 && random.oneIn(3)) {cluster.destroy(node); return;}
+            if (cluster.workers().size() > 3 && random.oneIn(3)) {
+                cluster.destroy(node);
+                return;
+            }
             node.kill(millis);
             if (random.oneIn(2) && allRememberLaterCommits(node, backup.node())) {
                 node.restore(backup);

@@ -111,7 +111,7 @@ public final class NodeSimulation {
                     .removedWorkers()
                     .containsAll(numbers);
         });
-cluster.setMapQuorum(true);
+        cluster.setMapQuorum(true);
     }
 
     private void awaitHealing() {

@@ -84,11 +84,12 @@ final class SimNodeProcess {
     }
 
     /** Stops the lanes as a signal does, without asking whether a quorum needs them. */
-void stopLanes(Runnable then) {
-time.deliver(() -> storage.ifPresentOrElse(machine -> machine.stopLanes().onComplete(done -> then.run()), then));
-}
+    void stopLanes(Runnable then) {
+        time.deliver(() ->
+                storage.ifPresentOrElse(machine -> machine.stopLanes().onComplete(done -> then.run()), then));
+    }
 
-/** The command may fail or be refused, as an operator's command may. */
+    /** The command may fail or be refused, as an operator's command may. */
     void send(AdminCommand command) {
         AdminClient admin =
                 new RpcAdminClient(node.endpoint(), node.membership().nodeList(), time, leave, () -> false);

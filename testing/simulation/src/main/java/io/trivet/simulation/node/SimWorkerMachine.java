@@ -15,8 +15,8 @@ import io.trivet.worker.role.LaneLoop;
 import io.trivet.worker.role.Worker;
 import io.trivet.worker.role.WorkerMachine;
 import io.trivet.worker.role.WorkerState;
-import io.trivet.worker.store.connection.StoreException;
 import io.trivet.worker.store.WorkerDatabase;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -39,7 +39,7 @@ final class SimWorkerMachine implements WorkerMachine {
     private final ConsensusListener checks;
     private final List<AtomicLong> laneCommits;
     private final List<LaneLoop> lanes = new ArrayList<>();
-private final List<SimStore> stores = new ArrayList<>();
+    private final List<SimStore> stores = new ArrayList<>();
 
     SimWorkerMachine(SimDatabase database, SimScheduler time, NodeLoop main, int lanes, ConsensusListener checks) {
         this.database = database;
@@ -77,7 +77,7 @@ private final List<SimStore> stores = new ArrayList<>();
     /** All loops of a process share one thread, as they do on two cores. */
     @Override
     public Future<?> deploy(LaneLoop lane) {
-lanes.add(lane);
+        lanes.add(lane);
         return Future.succeededFuture(lane.start(new VirtualLoop(time, main.clock(), main.random())));
     }
 
@@ -106,9 +106,11 @@ lanes.add(lane);
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ConsensusListener.class}, both);
     }
 
-    Future<?> stopLanes() {return Future.join(lanes.stream().map(LaneLoop::stop).toList());}
+    Future<?> stopLanes() {
+        return Future.join(lanes.stream().map(LaneLoop::stop).toList());
+    }
 
-void breakConnections() {
+    void breakConnections() {
         stores.forEach(SimStore::breakConnection);
     }
 }

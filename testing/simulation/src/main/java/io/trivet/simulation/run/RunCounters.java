@@ -7,7 +7,7 @@ public final class RunCounters {
     public long unknown;
     public long failed;
     public long retried;
-public long declined;
+    public long declined;
     public long lists;
     public long snapshots;
     public long elections;
@@ -45,7 +45,7 @@ public long declined;
         unknown += other.unknown;
         failed += other.failed;
         retried += other.retried;
-declined += other.declined;
+        declined += other.declined;
         lists += other.lists;
         snapshots += other.snapshots;
         elections += other.elections;

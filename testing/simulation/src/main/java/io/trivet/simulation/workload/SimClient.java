@@ -120,7 +120,7 @@ final class SimClient {
     /** A retry is safe only if the client knows the operation's id. */
     private void retryOrGiveUp(PendingOperation operation, Optional<OperationId> id) {
         if (id.isPresent() && operation.submissions < 3 && random.oneIn(2)) {
-cluster.counters().retried++;
+            cluster.counters().retried++;
             submit(operation, id);
         } else {
             end(operation, CallResult.UNKNOWN);

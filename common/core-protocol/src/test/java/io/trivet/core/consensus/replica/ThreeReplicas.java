@@ -35,13 +35,13 @@ final class ThreeReplicas {
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
 
-    void open(int preferredLeader)  {
-openWithoutMap();
-replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
-}
+    void open(int preferredLeader) {
+        openWithoutMap();
+        replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(preferredLeader)));
+    }
 
-/** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
- void openWithoutMap() {
+    /** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
+    void openWithoutMap() {
         StallDetectingStorage monitored =
                 new StallDetectingStorage(storage, scheduler, () -> 1_000, new StallDetectingStorage.Listener() {
                     @Override
@@ -62,7 +62,6 @@ replicas.values().forEach(replica -> replica.applyMap(ConsensusFixtures.map(pref
                     other,
                     LaneReplicas.open(environment(other), memory, p -> true).result());
         }
-        
     }
 
     private ReplicaEnvironment environment(int self) {
