@@ -16,6 +16,7 @@ final class GroupedTimers {
     private static final int DELAY_DIVISOR = 32;
 
     private static final long MAX_LATENESS_MILLIS = 32;
+    private static final int SPARE_ENTRIES = 1_000;
 
     private final Vertx vertx;
     private final Map<Long, Slot> slots = new HashMap<>();
@@ -68,6 +69,9 @@ final class GroupedTimers {
         void entryCancelled() {
             if (--pending == 0 && slots.remove(due, this)) {
                 vertx.cancelTimer(timer);
+            } else if (entries.size() > 2 * pending + SPARE_ENTRIES) {
+                // Overlapping long polls wait for the same distant expiry, so their slot never becomes empty.
+                entries.removeIf(entry -> entry.task == Entry.NOTHING);
             }
         }
     }
