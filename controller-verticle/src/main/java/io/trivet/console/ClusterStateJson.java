@@ -59,7 +59,7 @@ final class ClusterStateJson {
                 .put("url", node.node().url())
                 .put("version", node.node().release().name());
         if (node.role() == Role.WORKER) {
-            json.put("stage", stage(node))
+            json.put("stage", node.stage().name().toLowerCase(Locale.ROOT))
                     .put("database", node.stats().database())
                     .put("commit_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS)
                     .put("keys", node.stats().keys())
@@ -69,15 +69,6 @@ final class ClusterStateJson {
                     .ifPresent(worker -> json.put("number", worker.number()).put("membership", membership(worker)));
         }
         return json;
-    }
-
-    /** The page learns about a failed database from the field {@code database}. */
-    private static String stage(NodeStatus node) {
-        return switch (node.stage()) {
-            case STARTING -> "starting";
-            case SERVING, DATABASE_FAILED -> "serving";
-            case STOPPING -> "stopping";
-        };
     }
 
     private static String membership(WorkerInfo worker) {

@@ -72,6 +72,7 @@ final class ClusterStateJsonTest {
     void distinguishesAShutdownFromADatabaseFailure() {
         assertEquals("stopping", nodeJson(OptionalInt.of(1), Stats.LEAVING).getString("stage"));
         assertEquals(
-                "serving", nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("stage"));
+                "database_failed",
+                nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("stage"));
     }
 }

@@ -75,7 +75,7 @@ export function nodeRow(store, faultServer, name) {
   }
 
   function drawDatabase(node) {
-    const state = processState(store, database) ?? (node.database === "ok" || node.stage !== "serving" ? "running" : "silent");
+    const state = processState(store, database) ?? (node.stage === "database_failed" ? "silent" : "running");
     below.hidden = faultServer.mode() === undefined;
     const time = node.health === "up" && node.commit_micros > 0 ? `, ${(node.commit_micros / 1000).toFixed(1)} ms per commit` : "";
     setText(latency, `PostgreSQL ${database}${STATES[state] ?? time}`);
