@@ -42,7 +42,8 @@ public final class CertificateTexts {
                 certificate(authorityFiles, IssuedCertificate.TRUSTED_FILE),
                 PemStorage.parseKey(authorityFiles.getOrDefault(AUTHORITY_KEY_FILE, ""), AUTHORITY_KEY_FILE));
         if (!CertificateAuthority.isKeyOf(authority.key(), authority.certificate())) {
-            throw new CertsException("ca.key does not match ca.crt. Restore the matching key.");
+            throw new CertsException(
+                    "ca.key does not match ca.crt. No certificate was changed. Restore the matching key.");
         }
         if (!current.isEmpty()) {
             X509Certificate old = certificate(current, IssuedCertificate.CERTIFICATE_FILE);
