@@ -14,6 +14,8 @@ import io.trivet.telemetry.Metrics;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.NodeFacts;
+import io.trivet.transport.message.RpcRequest;
+import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -38,7 +40,10 @@ final class DoctorTest {
             int index = number;
             RpcEndpoint endpoint = node.openEndpoint(
                     EventBusAddresses.MAIN_ENDPOINT,
-                    (from, request) -> doctors.get(index).answer(request));
+                    (from, request) -> request instanceof RpcRequest.GetClock
+                            ? Future.succeededFuture(
+                                    new RpcResponse.Clock(node.scheduler().wallClockMillis()))
+                            : doctors.get(index).answer(request));
             ClusterStateView cluster = new ClusterStateView(
                     node.nodeList(), maps, fixture.availability, "w" + number, Heartbeat.Role.WORKER);
             InventorySource inventory =

@@ -156,9 +156,11 @@ class OneProgramIT {
 
         assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
         assertEquals(200, send("GET", "/", "").statusCode());
-        JsonObject diagnosis = new JsonObject(send("GET", "/v1/diagnosis", "").body());
-        assertEquals("warning", diagnosis.getString("status"), diagnosis::encode);
-        assertTrue(diagnosis.encode().contains("fsync is off on dev"), diagnosis::encode);
+        // A diagnosis leaves out a PostgreSQL that answers slowly.
+        await(() -> {
+            String body = send("GET", "/v1/diagnosis", "").body();
+            return body.contains("fsync is off on dev") && "warning".equals(new JsonObject(body).getValue("status"));
+        });
         assertTrue(Files.readString(temporary.resolve("postgres/data/embedded.conf"))
                 .contains("shared_buffers = '256MB'"));
         node.destroy();

@@ -60,7 +60,10 @@ class VertxRunIT extends VertxRunFixture {
 
     @Test
     void acceptsTheClusterOptionsOfVertx() throws Exception {
-        int busPort = SingleWorkerCluster.onFreePorts().httpPort(0);
+        int busPort = SingleWorkerCluster.onFreePorts().ports().stream()
+                .filter(port -> !cluster.ports().contains(port))
+                .findFirst()
+                .orElseThrow();
         run("io.trivet.controller.ControllerVerticle", cluster.controller().put("MAP_VOTERS", "w1"), "-cluster");
         JsonObject overridden = cluster.worker(postgres.access()).put("CLUSTER_HOST", "192.0.2.1");
         run(

@@ -14,6 +14,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.multimap.MultiMap;
 import io.trivet.settings.HostPort;
 import io.trivet.transport.message.EventBusAddresses;
@@ -200,14 +201,20 @@ final class ClusterConnectionIT {
         awaitInCluster(() -> node.counters().sent().sum() >= sent + count);
     }
 
+    private static void awaitBothRegistered() {
+        HazelcastInstance any = Hazelcast.getAllHazelcastInstances().iterator().next();
+        awaitInCluster(() -> any.getMultiMap("__vertx.subs").valueCount(EventBusAddresses.GREETINGS) == 2);
+    }
+
     /** Hazelcast stops itself after a failed merge. */
     @Test
+    @Timeout(180)
     void messagesFlowWhileHazelcastRestartsAndItLeavesNothingBehind() throws Exception {
         ClusterConnection one = connection(0, new RecordingListener());
         ClusterConnection two = connection(1, new RecordingListener());
         BlockingQueue<Buffer> news = subscribe(two, "news");
         startBoth(one, two);
-        awaitGreetings(two, 2);
+        awaitBothRegistered();
         List<Thread> threads = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("vertx-hazelcast"))
                 .toList();
@@ -224,9 +231,7 @@ final class ClusterConnectionIT {
         awaitInCluster(() ->
                 Stream.of(one, two).allMatch(node -> node.counters().joins().sum() > 1 && node.memberCount() == 2));
         // A node refers to its old instance until it has registered in the new one.
-        MultiMap<String, Object> registrations =
-                Hazelcast.getAllHazelcastInstances().iterator().next().getMultiMap("__vertx.subs");
-        awaitInCluster(() -> registrations.valueCount(EventBusAddresses.GREETINGS) == 2);
+        awaitBothRegistered();
         awaitInCluster(() -> threads.stream().noneMatch(Thread::isAlive));
         // Each of the few blocking threads of Vert.x keeps the last instance that it has called, in a thread-local.
         await(Future.all(one.stop(), two.stop()));

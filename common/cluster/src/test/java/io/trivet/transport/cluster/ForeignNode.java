@@ -99,17 +99,19 @@ public final class ForeignNode {
         Vertx local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         VertxOptions options = new VertxOptions();
         options.getEventBusOptions().setHost(ClusterAttacker.HOST);
+        DisposableClusterManager manager = new DisposableClusterManager(hazelcast);
         try {
             Vertx clustered = Vertx.builder()
                     .with(options)
                     .withTransport(SameEventLoopTransport.of(local, tls, () -> {}))
-                    .withClusterManager(new DisposableClusterManager(hazelcast))
+                    .withClusterManager(manager)
                     .buildClustered()
                     .await();
             // The write fails if the topic has no subscribers.
             clustered.eventBus().publisher(topic).write(body).otherwiseEmpty().await();
             clustered.close().await();
         } finally {
+            manager.stopThreads();
             local.close().await();
         }
     }

@@ -85,7 +85,7 @@ class ClusterAttackIT {
         vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         insider = ClusterAttacker.with(AUTHORITY.node("insider"));
         clusterPort = ClusterTestPorts.choose();
-        busPort = ClusterTestPorts.chooseOtherThan(clusterPort);
+        busPort = ClusterTestPorts.choose();
         victim = node("victim", clusterPort, busPort);
         victim.subscribe(TOPIC, Runnable::run, INBOX::add);
         victim.start(new ClusterPortsTest.NoListener()).await();

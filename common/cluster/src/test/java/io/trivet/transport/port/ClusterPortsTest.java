@@ -64,7 +64,7 @@ public class ClusterPortsTest {
     static void start() throws IOException {
         vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         clusterPort = ClusterTestPorts.choose();
-        busPort = ClusterTestPorts.chooseOtherThan(clusterPort);
+        busPort = ClusterTestPorts.choose();
         List<HostPort> seeds = List.of(new HostPort("127.0.0.1", clusterPort));
         connection = new ClusterConnection(
                 vertx,

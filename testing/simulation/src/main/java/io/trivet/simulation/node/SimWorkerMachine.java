@@ -18,8 +18,6 @@ import io.trivet.worker.role.WorkerState;
 import io.trivet.worker.store.WorkerDatabase;
 import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,15 +93,9 @@ final class SimWorkerMachine implements WorkerMachine {
     @Override
     public void rememberCluster(UUID id) {}
 
-    /** A proxy also passes on each event that is added to the interface later. */
     @Override
     public ConsensusListener observe(ConsensusListener events) {
-        InvocationHandler both = (proxy, method, arguments) -> {
-            method.invoke(checks, arguments);
-            return method.invoke(events, arguments);
-        };
-        return (ConsensusListener)
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ConsensusListener.class}, both);
+        return new ListenerPair(checks, events);
     }
 
     Future<?> stopLanes() {

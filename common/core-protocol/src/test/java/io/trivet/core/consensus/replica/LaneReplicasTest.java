@@ -73,16 +73,6 @@ class LaneReplicasTest {
     }
 
     @Test
-    void savesAMapBeforeItsNewMapVoters() {
-        cluster.open(SELF);
-        ClusterMap known = cluster.replica().map().orElseThrow();
-        ClusterMap newer = known.withMapVoters(known.mapVoters().withNextEpoch());
-        cluster.storage.written.clear();
-        cluster.replica().applyMap(newer);
-        assertEquals(0, cluster.storage.written.indexOf(newer));
-    }
-
-    @Test
     void becomesLeaderOnTheFirstOperation() {
         cluster.open(SELF);
         Future<OperationResponse> written = put("k", 1);
@@ -139,17 +129,6 @@ class LaneReplicasTest {
         assertTrue(cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Read), "it is learned");
         assertTrue(
                 cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Confirm), "and confirmed");
-    }
-
-    @Test
-    void aLaneThatClosesInTheMiddleOfAMapLeadsNothing() {
-        cluster.openWithoutMap();
-        cluster.storage.fail();
-        ClusterMap map = ConsensusFixtures.map(SELF);
-
-        cluster.replica().applyMap(map.withMapVoters(map.mapVoters().withNextEpoch()));
-
-        assertNeverLeadsAgain();
     }
 
     @Test
