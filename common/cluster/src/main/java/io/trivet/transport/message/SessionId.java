@@ -2,6 +2,7 @@ package io.trivet.transport.message;
 
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
  * Identifies a session by a random id of its process and a sequence number. Only release 1.1 has several sessions in
@@ -9,7 +10,7 @@ import java.util.random.RandomGenerator;
  */
 public record SessionId(String process, long sequence) implements Comparable<SessionId> {
     private static final int RANDOM_BYTES = 6;
-    private static final String PATTERN = "[0-9a-f]{" + 2 * RANDOM_BYTES + "}-[0-9]{1,18}";
+    private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{" + 2 * RANDOM_BYTES + "}-[0-9]{1,18}");
 
     public static SessionId ofNewProcess(RandomGenerator generator) {
         byte[] random = new byte[RANDOM_BYTES];
@@ -19,7 +20,7 @@ public record SessionId(String process, long sequence) implements Comparable<Ses
 
     /** Never fails. Text in an unknown format is treated as the id of a separate process. */
     public static SessionId parse(String text) {
-        if (!text.matches(PATTERN)) {
+        if (!FORMAT.matcher(text).matches()) {
             return new SessionId(text, 0);
         }
         int dash = text.indexOf('-');

@@ -48,15 +48,21 @@ record HealingCheck(NodeCluster cluster) {
                 .or(() -> cluster.invariants().anyIntent().map(intent -> "an intent remains: " + intent));
     }
 
-    private boolean isMisplaced(ClusterMap map, WorkerSet voters) {
-        List<WorkerInfo> active = cluster.workers().stream()
+    /** A drained worker gets no replicas, even if too few other workers are left. */
+    private List<WorkerInfo> activeWorkers(ClusterMap map) {
+        return cluster.workers().stream()
                 .flatMap(worker -> worker.number().flatMap(map::worker).stream())
                 .filter(worker -> worker.state() == WorkerInfo.State.ACTIVE)
                 .toList();
+    }
+
+    /** The planner promises to separate the replicas only if there is a zone for each. */
+    private static boolean isMisplaced(List<WorkerInfo> active, WorkerSet voters) {
         List<WorkerInfo> used = active.stream()
                 .filter(worker -> voters.contains(worker.number()))
                 .toList();
-        return active.size() >= voters.size() && (used.size() < voters.size() || countZones(used) < countZones(active));
+        boolean sharesAZone = countZones(active) >= voters.size() && countZones(used) < voters.size();
+        return sharesAZone || active.size() >= voters.size() && used.size() < voters.size();
     }
 
     private static long countZones(List<WorkerInfo> workers) {
@@ -71,13 +77,14 @@ record HealingCheck(NodeCluster cluster) {
                         Collectors.mapping(
                                 worker -> worker.database().orElseThrow().rows().entries(partition),
                                 Collectors.toList())));
-        if (config.isJoint() || rowsByVote.get(true).size() < map.replicationFactor()) {
+        List<WorkerInfo> active = activeWorkers(map);
+        if (config.isJoint() || rowsByVote.get(true).size() < Math.min(map.replicationFactor(), active.size())) {
             return Optional.of("is moving or under-replicated");
         }
         if (partition == ClusterMap.MAP_PARTITION) {
             return Optional.empty();
         }
-        if (isMisplaced(map, config.voters())) {
+        if (isMisplaced(active, config.voters())) {
             return Optional.of("stays on a drained worker, or in too few zones");
         }
         OptionalInt preferred = OptionalInt.of(map.assignment(partition).preferredLeader());

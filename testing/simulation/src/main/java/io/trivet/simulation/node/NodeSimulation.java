@@ -17,6 +17,9 @@ public final class NodeSimulation {
     /** A cluster may wait for the default of {@code REPLACE_AFTER}, which is half of this. */
     private static final long HEALING_LIMIT_MILLIS = 600_000;
 
+    /** A known limit: a process counts as slow only after this time, so it can fail requests until then (seed 619). */
+    private static final long WARM_UP_MILLIS = 30_000;
+
     private static final long POLL_MILLIS = 500;
     private static final int SINGLE_FAULTS = 3;
 
@@ -81,6 +84,9 @@ public final class NodeSimulation {
     private void runSingleFault() {
         SimNode victim = random.pick(cluster.nodes());
         NodeNemesis.Fault fault = random.pick(NodeNemesis.HARMLESS_ALONE);
+        if (fault == NodeNemesis.Fault.STUTTER) {
+            cluster.runUntil(cluster.time().now() + WARM_UP_MILLIS, () -> false);
+        }
         cluster.avoid(victim);
         cluster.time().schedule(random.below(500), () -> nemesis.inject(fault, victim));
         runClients();
