@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -43,6 +44,7 @@ public final class DiskMonitor {
 
     private long nextVacuumAt = Long.MIN_VALUE;
 
+    private OptionalLong room = OptionalLong.empty();
     private boolean stopped;
 
     /**
@@ -77,6 +79,11 @@ public final class DiskMonitor {
 
     private double reading(ToDoubleFunction<Volume> field) {
         return volume.map(field::applyAsDouble).orElse(Double.NaN);
+    }
+
+    /** Returns the bytes that new files may take before the disk is full, or empty before the first measurement. */
+    public OptionalLong room() {
+        return room;
     }
 
     public void stop() {
@@ -133,6 +140,7 @@ public final class DiskMonitor {
         volume = Optional.of(found);
         long reusable = Math.max(0, reusableUntil - usage.written());
         DiskSpace space = new DiskSpace(found.free, usage.tables(), reusable, found.wal, usage.maxWal());
+        room = OptionalLong.of(space.bytesUntil(DiskLevel.FULL));
         DiskLevel next = space.levelAfter(level);
         if (next != level) {
             LOG.atLevel(next.isAtLeast(level) ? Level.WARN : Level.INFO)

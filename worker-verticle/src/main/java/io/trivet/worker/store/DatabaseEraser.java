@@ -76,7 +76,9 @@ public final class DatabaseEraser {
                 .compose(exists -> require(exists, empty))
                 .compose(exists -> OldSessionTerminator.tryLock(connection))
                 .compose(locked -> require(locked, "a running worker uses the database. Stop that worker first"))
-                .compose(locked -> readUnlessDamaged(connection))
+                // The server may still be building an index for the stopped worker.
+                .compose(locked -> OldSessionTerminator.terminateSessions(connection, ListIndex.LABEL))
+                .compose(ended -> readUnlessDamaged(connection))
                 .map(saved -> new DatabaseEraser(connection, saved));
     }
 

@@ -16,8 +16,8 @@ import java.util.Arrays;
  */
 final class HotKey {
 
-    /** Covers this object, its key's objects and its map entry. */
-    private static final int OVERHEAD_BYTES = 240;
+    /** Covers this object, its key's objects and its map entries. */
+    private static final int OVERHEAD_BYTES = 280;
 
     private static final int BUFFER_STEP_BYTES = 128;
     private static final byte[] NO_BYTES = {};

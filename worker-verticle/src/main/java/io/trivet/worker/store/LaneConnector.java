@@ -44,13 +44,15 @@ final class LaneConnector {
 
     private final StoreContext context;
     private final int lane;
+    private final int lanes;
     private final DatabaseLineage known;
     private final List<PgConnection> opened = new ArrayList<>();
     private boolean aborted;
 
-    LaneConnector(StoreContext context, int lane, DatabaseLineage known) {
+    LaneConnector(StoreContext context, int lane, int lanes, DatabaseLineage known) {
         this.context = context;
         this.lane = lane;
+        this.lanes = lanes;
         this.known = known;
     }
 
@@ -96,9 +98,9 @@ final class LaneConnector {
         Future<Map<String, PreparedStatement>> forReads =
                 openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS);
         Future<Map<String, PreparedStatement>> forLists =
-                openForQueries(OldSessionTerminator.listLabel(lane), StoreQueries.LIST_STATEMENTS);
+                openForQueries(OldSessionTerminator.listLabel(lane), StoreQueries.listStatements(lanes));
         Future<Map<String, PreparedStatement>> forScans =
-                openForQueries(OldSessionTerminator.scanLabel(lane), StoreQueries.SCAN_STATEMENTS);
+                openForQueries(OldSessionTerminator.scanLabel(lane), StoreQueries.scanStatements(lanes));
         return Future.join(forCommits, forReads, forLists, forScans)
                 .compose(all -> new FencedQuery.Executor(forLists.result(), fence)
                         .of(new AcceptorStateTable.LoadQuery())

@@ -7,51 +7,98 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowDigest;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Lists one page of keys across several partitions, in key order and optionally with values. It skips tombstones,
+ * Lists pages of keys across several partitions, in key order and optionally with values. It skips tombstones,
  * internal keys and expired keys.
  *
- * <p>The state of a shared row may hold further versions, so it counts towards the size of a page.
+ * <p>Similar requests share a statement, which returns no more bytes than one page. The first request always gets its
+ * page. Another may get an empty result, and must then be repeated. The state of a shared row may hold further
+ * versions, so it counts towards the size of a page.
  */
-record ListQuery(String sql) implements FencedQuery<ListQuery.Request, ListPage> {
+record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery.Request, Optional<ListPage>> {
+
+    static final ListPage UNSERVED = new ListPage(List.of(), true);
+
+    /** A statement may return this many rows even if its first page is shorter. */
+    private static final int SHARED_ROWS = 256;
+
+    private static final int MANY_KEYS_PER_PARTITION = 4;
+
+    /** A lateral join returns its rows in the order of the spans, so the statement needs no sort. */
     private static final String SQL = Fence.READ_GUARD + """
             select l.key, case when l.bytes_before < $9 then l.state end,
               case when $8 and l.bytes_before < $9 then l.value end,
-              l.digest, l.size, l.bytes_before, l.place, l.partition
+              l.digest, l.size, l.bytes_before, l.surplus, l.partition, l.span, %1$s as served
             from f left join lateral (
-              select a.*, sum(a.bytes) over (order by a.key %2$s rows unbounded preceding) - a.bytes as bytes_before
-              from (
-                select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
-                  lateral (
-                    select r.partition, key, state, digest, octet_length(value) as size,
-                      case when $8 then value end as value,
-                      case when $8 then octet_length(value) else 0 end
-                        + case when %1$s then octet_length(state) else 0 end as bytes,
-                      row_number() over (order by r.key %2$s rows unbounded preceding) as place
-                    from rows r
-                    where %3$s and r.value is not null
-                      and (r.due_at is null or r.due_at not between 1 and $7 or $11 and %1$s)
-                    order by r.key %2$s limit $10
-                  ) r
-                order by r.key %2$s limit $6
-              ) a
-            ) l on true
-            order by l.key %2$s""";
+              select r.*, s.span, sum(r.bytes) over (rows unbounded preceding) - r.bytes as bytes_before
+              from unnest($4::bytea[], $5::bytea[]) with ordinality as s(low, high, span), lateral (%2$s limit $6) r
+              where %1$s limit greatest($6, %3$d)
+            ) l on true""";
 
-    private static final String IN_SPAN = RowColumns.rechecked(
-            "r.partition = i.partition and r.fill = coalesce(p.fill, 0) and r.key >= $4 and r.key < $5");
+    private static final String COLUMNS = """
+            state, digest, octet_length(value) as size, case when $8 then value end as value,
+            case when $8 then octet_length(value) else 0 end
+              + case when %s then octet_length(state) else 0 end as bytes""".formatted(RowColumns.IS_SHARED);
 
-    static final ListQuery FORWARD = new ListQuery(SQL.formatted(RowColumns.IS_SHARED, "asc", IN_SPAN));
-    static final ListQuery REVERSE = new ListQuery(SQL.formatted(RowColumns.IS_SHARED, "desc", IN_SPAN));
+    private static final String IS_LISTED = """
+            r.value is not null and (r.due_at is null or r.due_at not between 1 and $7 or $10 and %s)
+            """.formatted(RowColumns.IS_SHARED);
+
+    private static final String BY_PARTITION = """
+            select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
+              lateral (
+                select r.partition, r.key, %2$s,
+                  row_number() over (order by r.key %1$s rows unbounded preceding) > $11 as surplus
+                from rows r where %3$s and %4$s order by r.key %1$s limit $11 + 1
+              ) r
+            order by r.key %1$s""";
 
     /**
-     * @param partitionLimit the page ends early if one partition has more of its keys than this
+     * The index only names the keys, so even a damaged index shows no row that a read would not find. That makes each
+     * tombstone costly. After many of them, the span ends with a surplus key, and is not served.
+     */
+    private static final String BY_INDEX = """
+            select i.*, r.* from (
+              select e.*, row_number() over (rows unbounded preceding) > 4 * $6::bigint + 200 as surplus from (
+                select distinct e.key, e.partition from rows e
+                where %5$s and e.key >= s.low and e.key < s.high and e.partition + 0 = any ($3::int[])
+                order by e.key %1$s, e.partition %1$s limit 4 * $6::bigint + 201
+              ) e
+            ) i left join lateral (select fill from partitions where partition = i.partition offset 0) p on true
+              left join lateral (select %2$s from rows r where %3$s and %4$s limit 1) r on true
+            where r.digest is not null or i.surplus""";
+
+    /** Descends the primary key once for each partition. */
+    static ListQuery byPartition(boolean reverse) {
+        String rows = BY_PARTITION.formatted(
+                reverse ? "desc" : "asc", COLUMNS, rowsWith("r.key >= s.low and r.key < s.high"), IS_LISTED);
+        return new ListQuery(SQL.formatted("true", rows, SHARED_ROWS), false);
+    }
+
+    /** Scans the {@link ListIndex} once. Without the index, each page is {@link #UNSERVED}. */
+    static ListQuery byIndex(boolean reverse, int lanes) {
+        String rows = BY_INDEX.formatted(
+                reverse ? "desc" : "asc", COLUMNS, rowsWith("r.key = i.key"), IS_LISTED, ListIndex.inLane(lanes));
+        return new ListQuery(SQL.formatted("(select " + ListIndex.exists(lanes) + ")", rows, SHARED_ROWS), true);
+    }
+
+    private static String rowsWith(String keys) {
+        return RowColumns.rechecked("r.partition = i.partition and r.fill = coalesce(p.fill, 0) and " + keys);
+    }
+
+    /**
+     * @param partitionLimit a page {@link #byPartition} ends early if one partition has more of its keys than this
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
      * @param withExpiredShared also lists expired shared keys, because another version may outlive the shown one
      */
@@ -70,6 +117,19 @@ record ListQuery(String sql) implements FencedQuery<ListQuery.Request, ListPage>
 
         long maxBytes() {
             return withValues() ? valueBytes : PostgresStore.MAX_LIST_BYTES;
+        }
+
+        /** If each partition has several keys of a page, the primary key alone finds them faster. */
+        boolean continuesLargeList() {
+            return !span.after().isEmpty() && limit >= MANY_KEYS_PER_PARTITION * partitions.size();
+        }
+
+        boolean isSimilarTo(Request other) {
+            return limit == other.limit
+                    && valueBytes == other.valueBytes
+                    && withExpiredShared == other.withExpiredShared
+                    && span.reverse() == other.span.reverse()
+                    && partitions.equals(other.partitions);
         }
 
         boolean endedEarly(ListPage page) {
@@ -92,34 +152,62 @@ record ListQuery(String sql) implements FencedQuery<ListQuery.Request, ListPage>
 
     @Override
     public void bind(List<Request> requests, Tuple parameters) {
-        Request request = requests.get(0);
+        Request first = requests.get(0);
+        List<KeySpan> spans =
+                requests.stream().filter(first::isSimilarTo).map(Request::span).toList();
         parameters
-                .addValue(request.partitions.toArray(Integer[]::new))
-                .addValue(RowColumns.buffer(request.span.from()))
-                .addValue(RowColumns.buffer(request.span.to()))
-                .addValue(request.limit + 1L)
-                .addValue(request.expiryCutoff)
-                .addValue(request.withValues())
-                .addValue(request.maxBytes())
-                .addValue(request.partitionLimit + 1L)
-                .addValue(request.withExpiredShared);
+                .addValue(first.partitions.toArray(Integer[]::new))
+                .addValue(spans.stream()
+                        .map(KeySpan::from)
+                        .map(RowColumns::buffer)
+                        .toArray(Buffer[]::new))
+                .addValue(
+                        spans.stream().map(KeySpan::to).map(RowColumns::buffer).toArray(Buffer[]::new))
+                .addValue(first.limit + 1L)
+                .addValue(first.expiryCutoff)
+                .addValue(first.withValues())
+                .addValue(first.maxBytes())
+                .addValue(first.withExpiredShared);
+        if (!usesIndex) {
+            parameters.addValue(first.partitionLimit);
+        }
     }
 
     @Override
-    public List<ListPage> results(List<Request> requests, RowSet<Row> found) {
-        Request request = requests.get(0);
-        List<ListedKey> items = new ArrayList<>(found.size());
-        for (Row row : found) {
-            if (row.getValue(0) == null) {
-                break;
-            }
-            boolean full = row.getLong("bytes_before") >= request.maxBytes();
-            if (full || items.size() == request.limit || row.getLong("place") > request.partitionLimit) {
-                return List.of(new ListPage(items, true));
-            }
-            items.add(item(row, request.withValues()));
+    public List<Optional<ListPage>> results(List<Request> requests, RowSet<Row> found) {
+        if (!found.iterator().next().getBoolean("served")) {
+            return Collections.nCopies(requests.size(), Optional.of(UNSERVED));
         }
-        return List.of(new ListPage(items, false));
+        Request first = requests.get(0);
+        Deque<Row> rows = new ArrayDeque<>(found.size());
+        found.forEach(rows::add);
+        rows.removeIf(row -> row.getValue(0) == null);
+        boolean truncated = found.size() >= Math.max(first.limit + 1L, SHARED_ROWS);
+        List<Optional<ListPage>> pages = new ArrayList<>();
+        int span = 0;
+        for (Request request : requests) {
+            pages.add(first.isSimilarTo(request) ? takePage(request, ++span, rows, truncated) : Optional.empty());
+        }
+        return pages;
+    }
+
+    /** Returns empty if earlier spans have used up the statement's rows or bytes. */
+    private Optional<ListPage> takePage(Request request, int span, Deque<Row> rows, boolean truncated) {
+        List<ListedKey> items = new ArrayList<>();
+        boolean hasMore = false;
+        while (!rows.isEmpty() && rows.peek().getLong("span") == span) {
+            Row row = rows.remove();
+            boolean surplus = row.getBoolean("surplus");
+            if (surplus && usesIndex) {
+                return Optional.of(UNSERVED);
+            }
+            hasMore |= surplus || items.size() == request.limit || row.getLong("bytes_before") >= request.maxBytes();
+            if (!hasMore) {
+                items.add(item(row, request.withValues()));
+            }
+        }
+        boolean shortened = hasMore ? span > 1 && items.size() < request.limit : truncated && rows.isEmpty();
+        return shortened ? Optional.empty() : Optional.of(new ListPage(items, hasMore));
     }
 
     private static ListedKey item(Row row, boolean withValue) {

@@ -11,11 +11,14 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -35,6 +38,8 @@ final class RowLog {
 
     private final StoreSettings.Log settings;
     private final Map<Integer, Map<Bytes, HotKey>> partitions = new HashMap<>();
+    private final NavigableMap<RowColumns.PrimaryKey, HotKey> inKeyOrder = new TreeMap<>(
+            Comparator.comparing(RowColumns.PrimaryKey::key).thenComparingInt(RowColumns.PrimaryKey::partition));
     private final int[] recentKeyHashes = new int[RECENT_KEYS];
 
     private Append lastAppend = new Append(0, 0);
@@ -69,6 +74,7 @@ final class RowLog {
         }
         hot = new HotKey(key);
         partitions.computeIfAbsent(key.partition(), first -> new HashMap<>()).put(key.key(), hot);
+        inKeyOrder.put(key, hot);
         heapBytes += hot.heapBytes();
         return Optional.of(hot);
     }
@@ -98,10 +104,21 @@ final class RowLog {
     }
 
     List<HotKey> keysToMove(Collection<Integer> selected, Bytes prefix) {
-        return selected.stream()
-                .flatMap(partition -> keysOf(partition).values().stream())
-                .filter(hot -> hot.needsMove() && hot.key().key().startsWith(prefix))
+        if (loggedBytes == 0) {
+            return List.of();
+        } else if (prefix.isEmpty()) {
+            return selected.stream()
+                    .flatMap(partition -> keysOf(partition).values().stream())
+                    .filter(HotKey::needsMove)
+                    .toList();
+        }
+        return inKeyOrder.subMap(lowestAt(prefix), lowestAt(prefix.prefixEnd())).values().stream()
+                .filter(hot -> hot.needsMove() && selected.contains(hot.key().partition()))
                 .toList();
+    }
+
+    private static RowColumns.PrimaryKey lowestAt(Bytes key) {
+        return new RowColumns.PrimaryKey(Integer.MIN_VALUE, 0, key);
     }
 
     /** Whether the key is still hot. A key of a cleared partition must not return to the table. */
@@ -114,6 +131,7 @@ final class RowLog {
         HotKey hot = keysOf(partition).get(key);
         if (hot != null && hot.mayBeForgotten(lastDeletedRecord)) {
             heapBytes -= keysOf(partition).remove(key).heapBytes();
+            inKeyOrder.remove(hot.key());
         }
         return !keysOf(partition).containsKey(key);
     }
@@ -129,6 +147,7 @@ final class RowLog {
             if (filter.test(hot)) {
                 heapBytes -= hot.heapBytes();
                 all.remove();
+                inKeyOrder.remove(hot.key());
             }
         }
     }

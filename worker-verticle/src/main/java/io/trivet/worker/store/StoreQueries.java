@@ -45,30 +45,11 @@ final class StoreQueries {
     private static final String REQUIRE_ROW_DAMAGE = "select require_row_damage($1)";
 
     static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql(), READ.carefulSql());
-    static final List<String> LIST_STATEMENTS = Stream.concat(
-                    Stream.of(
-                            EXPIRIES.sql(),
-                            ListQuery.FORWARD.sql(),
-                            ListQuery.REVERSE.sql(),
-                            LOAD_STATES.sql(),
-                            REQUIRE_ROW_DAMAGE),
-                    LogTable.STATEMENTS.stream())
-            .toList();
-    static final List<String> SCAN_STATEMENTS = List.of(
-            DIGEST.sql(),
-            DIGEST.carefulSql(),
-            RANGE.sql(),
-            RANGE.carefulSql(),
-            RowSummaryQuery.ALL.sql(),
-            RowSummaryQuery.ALL.carefulSql(),
-            RowSummaryQuery.UNSETTLED.sql(),
-            RowSummaryQuery.UNSETTLED.carefulSql(),
-            RowSummaryQuery.DUE.sql(),
-            SORT.sql(),
-            COLLAPSE.sql());
 
     private static final int UNBATCHED = 1;
     private static final int MAX_KEYS_PER_READ = 256;
+    private static final int MAX_LISTS_PER_QUERY = 64;
+    private static final int MAX_LIST_DELAY_MILLIS = 2;
 
     /** A load waits for the reads of two workers, so longer delays would leave both idle. */
     private static final int MAX_READ_DELAY_MILLIS = 1;
@@ -84,7 +65,9 @@ final class StoreQueries {
     private final QueryQueue<Integer, Integer> fenceChecks;
     private final QueryQueue<ReadQuery.Request, ReadQuery.Found> reads;
     private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
-    private final QueryQueue<ListQuery.Request, ListPage> lists;
+    private final QueryQueue<ListQuery.Request, Optional<ListPage>> listsByIndex;
+    private final QueryQueue<ListQuery.Request, Optional<ListPage>> listsByPartition;
+    private final QueryQueue<KeyRange, Boolean> indexChecks;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
     private final QueryQueue<Supplier<Future<Void>>, Integer> tasks;
     private final QueryQueue<KeyRange, ReplicaResponse.RangeDigest> digests;
@@ -95,6 +78,7 @@ final class StoreQueries {
 
     StoreQueries(
             LaneConnector.Connected connected,
+            int lanes,
             StoreContext context,
             UnreadableRows unreadable,
             Consumer<StoreException> onFailure) {
@@ -110,12 +94,10 @@ final class StoreQueries {
         expiries = scanQueue(one -> lister.of(EXPIRIES)
                 .apply(one)
                 .recover(cause -> confineDamage(one.get(0).partition(), cause)));
-        lists = scanQueue(one -> {
-            ListQuery query = one.get(0).span().reverse() ? ListQuery.REVERSE : ListQuery.FORWARD;
-            return lister.of(query)
-                    .apply(one)
-                    .recover(cause -> confineDamage(one.get(0).partitions().get(0), cause));
-        });
+        listsByIndex =
+                listQueue(lister, ListQuery.byIndex(false, lanes), ListQuery.byIndex(true, lanes), MAX_LISTS_PER_QUERY);
+        listsByPartition = listQueue(lister, ListQuery.byPartition(false), ListQuery.byPartition(true), UNBATCHED);
+        indexChecks = scanQueue(scanner.of(new ListIndex.Check(lanes)));
         stateLoads = scanQueue(lister.of(LOAD_STATES));
         tasks = scanQueue(one -> run(one.get(0), context.scheduler()));
         digests = scanQueue(scanner.of(DIGEST));
@@ -125,6 +107,45 @@ final class StoreQueries {
                 .recover(cause -> confineDamage(one.get(0).partition(), cause)));
         sorts = queue(scanner.of(SORT), Integer.MAX_VALUE, request -> 0, SCAN_TIMEOUT_FACTOR);
         collapses = scanQueue(scanner.of(COLLAPSE));
+    }
+
+    static List<String> listStatements(int lanes) {
+        Stream<String> own = Stream.of(
+                EXPIRIES.sql(),
+                ListQuery.byIndex(false, lanes).sql(),
+                ListQuery.byIndex(true, lanes).sql(),
+                ListQuery.byPartition(false).sql(),
+                ListQuery.byPartition(true).sql(),
+                LOAD_STATES.sql(),
+                REQUIRE_ROW_DAMAGE);
+        return Stream.concat(own, LogTable.STATEMENTS.stream()).toList();
+    }
+
+    static List<String> scanStatements(int lanes) {
+        return Stream.of(
+                        DIGEST,
+                        RANGE,
+                        RowSummaryQuery.ALL,
+                        RowSummaryQuery.UNSETTLED,
+                        RowSummaryQuery.DUE,
+                        SORT,
+                        COLLAPSE,
+                        new ListIndex.Check(lanes))
+                .flatMap(query -> Stream.of(query.sql(), query.carefulSql()))
+                .distinct()
+                .toList();
+    }
+
+    private QueryQueue<ListQuery.Request, Optional<ListPage>> listQueue(
+            FencedQuery.Executor lister, ListQuery forward, ListQuery reverse, int maxLists) {
+        return queue(
+                some -> lister.of(some.get(0).span().reverse() ? reverse : forward)
+                        .apply(some)
+                        .recover(cause -> confineDamage(some.get(0).partitions().get(0), cause)),
+                maxLists,
+                request -> 1,
+                SCAN_TIMEOUT_FACTOR,
+                MAX_LIST_DELAY_MILLIS);
     }
 
     /** Keeps the store open if a query without stubs has met a bad page of rows. Such a query cannot tell the key. */
@@ -211,8 +232,27 @@ final class StoreQueries {
         return expiries.submit(request);
     }
 
-    /** Asks again in the rare case that the keys are spread so unevenly that the page has ended early. */
+    /** Falls back to the primary key if the index is of no use, or after damage in any list of the statement. */
     Future<ListPage> list(ListQuery.Request request) {
+        if (request.continuesLargeList()) {
+            return listByPartition(request);
+        }
+        return listsByIndex
+                .submit(request)
+                .compose(page -> listIfDeferred(request, page))
+                .transform(page -> page.cause() instanceof UnreadableRowException || page.result() == ListQuery.UNSERVED
+                        ? listByPartition(request)
+                        : Future.future(same -> same.handle(page)));
+    }
+
+    private Future<ListPage> listIfDeferred(ListQuery.Request request, Optional<ListPage> page) {
+        return page.map(Future::succeededFuture)
+                .orElseGet(
+                        () -> listsByIndex.submitContinuation(request).compose(next -> listIfDeferred(request, next)));
+    }
+
+    /** Asks again in the rare case that the keys are spread so unevenly that the page has ended early. */
+    private Future<ListPage> listByPartition(ListQuery.Request request) {
         return listOrLocateDamage(request)
                 .compose(page -> request.endedEarly(page)
                         ? listOrLocateDamage(request.withoutPartitionLimit())
@@ -221,14 +261,19 @@ final class StoreQueries {
 
     /** PostgreSQL does not tell which partition has met a bad page, so each partition then repeats the list alone. */
     private Future<ListPage> listOrLocateDamage(ListQuery.Request request) {
-        return lists.submit(request).recover(cause -> {
-            if (!(cause instanceof UnreadableRowException row) || row.key().length() > 0) {
-                return Future.failedFuture(cause);
-            }
-            Function<Integer, Future<Void>> listAlone =
-                    partition -> lists.submit(request.only(partition)).mapEmpty();
-            return FutureSequence.forEach(request.partitions(), listAlone).compose(repaired -> lists.submit(request));
-        });
+        return listsByPartition
+                .submit(request)
+                .recover(cause -> {
+                    if (!(cause instanceof UnreadableRowException row)
+                            || row.key().length() > 0) {
+                        return Future.failedFuture(cause);
+                    }
+                    Function<Integer, Future<Void>> listAlone = partition ->
+                            listsByPartition.submit(request.only(partition)).mapEmpty();
+                    return FutureSequence.forEach(request.partitions(), listAlone)
+                            .compose(repaired -> listsByPartition.submit(request));
+                })
+                .map(Optional::orElseThrow);
     }
 
     /** Omits partitions that have never made a promise or seen a config. */
@@ -250,6 +295,10 @@ final class StoreQueries {
 
     Future<ReplicaResponse.RowPage> readRange(KeyRange range) {
         return ranges.submit(range);
+    }
+
+    Future<Boolean> checkListIndex(KeyRange range) {
+        return indexChecks.submit(range);
     }
 
     Future<Long> sort(UnsettledKeys.Sort.Request request) {

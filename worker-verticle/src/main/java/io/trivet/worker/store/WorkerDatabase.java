@@ -47,6 +47,7 @@ public final class WorkerDatabase {
     private final StoreContext context;
     private final Listener listener;
     private final StartState startState;
+    private final ListIndex listIndex;
     private Optional<PgConnection> lockConnection;
     private Future<Postgres> lastFacts = Future.succeededFuture();
     private boolean closed;
@@ -56,6 +57,7 @@ public final class WorkerDatabase {
         this.context = context;
         this.listener = listener;
         this.startState = startState;
+        this.listIndex = new ListIndex(context, startState.laneCommits().size());
         this.lockConnection = Optional.empty();
         holdLock(lockConnection);
     }
@@ -124,6 +126,13 @@ public final class WorkerDatabase {
     /** Finds damage while the lanes stay connected. Their queries take each partition's generation from the table. */
     public Future<Void> checkPartitions() {
         return lockConnection.map(LostPageCheck::checkPartitions).orElseGet(Future::succeededFuture);
+    }
+
+    /** Call this regularly. It builds the {@link ListIndex} if that is missing and fits, and logs a failed build. */
+    public Future<Void> maintainListIndex(long freeBytes) {
+        return lockConnection
+                .map(connection -> listIndex.buildIfMissing(connection, freeBytes))
+                .orElseGet(Future::succeededFuture);
     }
 
     /** Fails at once while an earlier query hangs, so that queries cannot pile up. */

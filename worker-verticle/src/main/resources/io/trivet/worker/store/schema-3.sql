@@ -40,6 +40,14 @@ insert into partition_copies select p.partition, content_of(p) from partitions p
 
 -- The remaining functions are slow. A worker calls them only after it has met damage.
 
+-- The worker then builds a new index; see ListIndex.java.
+create or replace function discard_list_index(index_name text) returns boolean language plpgsql as $$
+begin
+  execute format('alter index if exists %I rename to rows_by_key_unused', index_name);
+  return true;
+end
+$$;
+
 -- Raises the error again, unless it is about the table "rows" or its TOAST table. Every translation names the relation.
 create or replace function require_row_damage(error text) returns boolean language sql as $$
   select case

@@ -82,6 +82,7 @@ class DamagedDatabaseIT {
         database = new TestDatabase(server);
         database.empty();
         start();
+        worker.withListIndex();
         await(store.commit(Write.acceptorState(P, promised(1), false)));
         FIRST_PAGE.forEach(key -> put(row(key, 5)));
         List.of("a", "c", "e").forEach(key -> put(row(key, 5)));
@@ -115,6 +116,33 @@ class DamagedDatabaseIT {
         assertEquals(keys, listAll(new KeySelection.All(Bytes.EMPTY)));
         database.sql("delete from written_keys where keys = '{}'");
         assertEquals(keys, listAll(new KeySelection.Unsettled(Bytes.EMPTY)));
+    }
+
+    @Test
+    void theScrubReplacesAListIndexThatLacksAKey() throws IOException {
+        checkIndexes();
+        database.sql("checkpoint");
+        byte[] old = Files.readAllBytes(file("rows_by_key_1"));
+        put(small("new", 5));
+        damageAndReconnect("rows_by_key_1", file -> System.arraycopy(old, 0, file, 0, old.length));
+        assertEquals(7, countListed());
+
+        checkIndexes();
+
+        assertEquals(8, countListed(), "without the index");
+        start();
+        worker.withListIndex();
+        assertEquals(8, countListed(), "with a new index");
+    }
+
+    private void checkIndexes() {
+        store.loop().get(() -> store.store().checkIndexes(P, Bytes.EMPTY, 10));
+    }
+
+    private int countListed() {
+        return await(store.list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 10))
+                .items()
+                .size();
     }
 
     @Test

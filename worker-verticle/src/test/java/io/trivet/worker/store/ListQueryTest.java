@@ -18,23 +18,35 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TestRows;
+import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests listing keys across partitions. */
 @ExtendWith(SharedPostgresExtension.class)
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class ListQueryTest {
     private static final List<Integer> ALL = List.of(0, 1, 2, 3);
+
+    @Parameter
+    private boolean withIndex;
 
     private EventLoopStore store;
 
     @BeforeEach
     void connect(TestDatabase database) {
-        store = database.start().connect();
+        store = (withIndex ? database.start().withListIndex() : database.start()).connect();
     }
 
     private void store(int partition, Row.Entry... entries) {
@@ -69,6 +81,41 @@ class ListQueryTest {
         store(1, entry("z", 1, 1, "v"));
 
         assertEquals(keys, keys(list("", "", 100)));
+    }
+
+    /** The lists exceed the rows and the bytes of a shared statement, and differ in all their options. */
+    @Test
+    void simultaneousListsGetTheSamePagesAsSingleLists() {
+        for (int partition : ALL) {
+            store(
+                    partition,
+                    IntStream.range(0, 150)
+                            .mapToObj(i -> entry(i + "/" + partition, 1, 1, "v".repeat(i)))
+                            .toArray(Row.Entry[]::new));
+        }
+        Random random = new Random(1);
+        List<Supplier<Future<ListPage>>> lists = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            Bytes prefix = Bytes.utf8(Integer.toString(random.nextInt(random.nextBoolean() ? 20 : 200)));
+            KeySpan span = new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, i % 11 == 0, Bytes.EMPTY, Bytes.EMPTY);
+            List<Integer> partitions = i % 13 == 0 ? List.of(1) : ALL;
+            int limit = i % 3 == 0 ? 4 : 100;
+            int bytes = i % 2 * 2_000;
+            lists.add(() -> store.list(partitions, span, limit, bytes));
+        }
+
+        List<ListPage> together =
+                await(Future.all(lists.stream().map(Supplier::get).toList())).list();
+
+        assertEquals(lists.stream().map(list -> await(list.get())).toList(), together);
+    }
+
+    @Test
+    void findsAKeyBehindManyTombstones() {
+        store(0, IntStream.range(0, 300).mapToObj(i -> tombstone("k" + i, 1, 1)).toArray(Row.Entry[]::new));
+        store(1, entry("a", 1, 1, "v"), entry("z", 1, 1, "v"));
+
+        assertEquals(List.of("a", "z"), keys(list("", "", 2)));
     }
 
     @Test

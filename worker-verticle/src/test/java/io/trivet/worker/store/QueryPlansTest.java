@@ -9,6 +9,7 @@ import io.vertx.pgclient.PgConnection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,11 @@ import org.junit.jupiter.api.function.Executable;
 @ExtendWith(SharedPostgresExtension.class)
 class QueryPlansTest {
     private static final Pattern PARAMETER = Pattern.compile("\\$(\\d+)");
-    private static final Pattern SCAN_OF_ROWS = Pattern.compile("Scan (?:using \\w+ )?on rows\\b.*\\n\\s*(.*)");
+    private static final Pattern SCAN_OF_ROWS =
+            Pattern.compile("Scan (?:Backward )?(?:using \\w+ )?on rows\\b.*\\n\\s*(.*)");
+
+    private static final Pattern IN_LIST_INDEX =
+            Pattern.compile("Index Cond: \\(+partition % 1\\)+ = \\$1\\) AND \\(key");
 
     private String plan(PgConnection session, TestDatabase database, String sql) {
         int parameters = PARAMETER
@@ -55,7 +60,9 @@ class QueryPlansTest {
                     .results()
                     .map(scan -> scan.group(1))
                     .forEach(how -> assertTrue(
-                            how.contains("(partition = ") && how.contains("(fill ") || how.startsWith("TID Cond"),
+                            how.contains("(partition = ") && how.contains("(fill ")
+                                    || how.startsWith("TID Cond")
+                                    || IN_LIST_INDEX.matcher(how).find(),
                             () -> sql + "\n" + plan));
         };
     }
@@ -63,7 +70,7 @@ class QueryPlansTest {
     /** With these statistics, the planner expects so few rows that it would rather fetch and sort all of them. */
     @Test
     void aPageDoesNotReadTheRestOfItsPartitions(TestDatabase database) {
-        database.start();
+        database.start().withListIndex();
         database.sql("""
                 insert into rows select n % 96, 0, 1, 1, 1, 1, null, n::text::bytea, '', repeat('x', 100)::bytea
                 from generate_series(1, 80000) as n""");
@@ -71,7 +78,7 @@ class QueryPlansTest {
         PgConnection session = database.session(PostgresConnections.SESSION_SETTINGS);
 
         Map.of(
-                        ListQuery.FORWARD.sql(),
+                        ListQuery.byPartition(false).sql(),
                         "rows_pkey",
                         RowSummaryQuery.ALL.sql(),
                         "rows_pkey",
@@ -81,37 +88,45 @@ class QueryPlansTest {
                     String plan = plan(session, database, sql);
                     assertTrue(plan.contains("Index Scan using " + index + " on rows"), plan);
                 });
-        String reverse = plan(session, database, ListQuery.REVERSE.sql());
+        String reverse = plan(session, database, ListQuery.byPartition(true).sql());
         assertTrue(reverse.contains("Index Scan Backward using rows_pkey on rows"), reverse);
+        for (boolean backwards : List.of(false, true)) {
+            String plan =
+                    plan(session, database, ListQuery.byIndex(backwards, 1).sql());
+            assertTrue(plan.contains("Index Only Scan") && !plan.contains("Sort") && !plan.contains("Aggregate"), plan);
+        }
     }
 
     @Test
     void statementsPlannedOnEmptyTablesUseThePrimaryKey(TestDatabase database) {
-        database.start();
-        assertAllUseThePrimaryKey(database);
+        TestDatabase.WorkerRun worker = database.start();
+        assertAllUseThePrimaryKey(database, sql -> !sql.contains(ListIndex.exists(1)));
+        worker.withListIndex();
+        assertAllUseThePrimaryKey(database, sql -> true);
     }
 
     /** The statistics of a drained worker describe a large table without rows. */
     @Test
     void statementsPlannedAfterADrainUseThePrimaryKey(TestDatabase database) {
-        database.start();
+        database.start().withListIndex();
         database.sql("""
                 insert into rows select n / 200, 0, 1, n, 1, 1, null, n::text::bytea, '', repeat('x', 100)::bytea
                 from generate_series(1, 20000) as n""");
         database.sql("delete from rows");
         database.sql("vacuum analyze rows");
-        assertAllUseThePrimaryKey(database);
+        assertAllUseThePrimaryKey(database, sql -> true);
     }
 
-    private void assertAllUseThePrimaryKey(TestDatabase database) {
+    private void assertAllUseThePrimaryKey(TestDatabase database, Predicate<String> selected) {
         PgConnection session = database.session(PostgresConnections.SESSION_SETTINGS);
         assertAll(Stream.of(
                         LaneConnector.COMMIT_STATEMENTS,
                         StoreQueries.READ_STATEMENTS,
-                        StoreQueries.LIST_STATEMENTS,
-                        StoreQueries.SCAN_STATEMENTS,
+                        StoreQueries.listStatements(1),
+                        StoreQueries.scanStatements(1),
                         inFunctions(database))
                 .flatMap(List::stream)
+                .filter(selected)
                 .map(sql -> isByWholeKey(sql, plan(session, database, sql))));
     }
 }

@@ -215,6 +215,11 @@ final class TestDatabase implements AutoCloseable {
             return database.orElseThrow();
         }
 
+        WorkerRun withListIndex() {
+            loop.get(() -> database().maintainListIndex(Long.MAX_VALUE));
+            return this;
+        }
+
         WorkerDatabase.StartState startState() {
             return database().startState();
         }

@@ -54,6 +54,11 @@ public interface ReplicaStorage {
     /** The page ends before an unreadable row, so the call fails only if its first row is unreadable. */
     Future<ReplicaResponse.RowPage> readRange(int partition, Bytes from, int limit);
 
+    /** Makes sure that lists find these rows, if the storage keeps a separate index for lists. */
+    default Future<Void> checkIndexes(int partition, Bytes from, int limit) {
+        return Future.succeededFuture();
+    }
+
     /**
      * Settles the rows that were stored up to a position that this method has returned, even on an earlier connection.
      *

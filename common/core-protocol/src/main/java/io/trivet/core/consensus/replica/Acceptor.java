@@ -187,6 +187,9 @@ public final class Acceptor {
 
     private Future<KeyPage> check(ReplicaStorage storage, ReplicaRequest.CheckRange range) {
         return storage.readRange(partition, range.from(), range.limit())
+                .compose(page -> storage.checkIndexes(
+                                partition, range.from(), page.rows().size())
+                        .map(page))
                 .map(page ->
                         new KeyPage(page.rows().stream().map(RowSummary::of).toList(), page.hasMore()))
                 .recover(cause -> cause instanceof UnreadableRowException damaged

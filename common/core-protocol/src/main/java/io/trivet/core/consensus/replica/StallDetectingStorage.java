@@ -117,6 +117,11 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<Void> checkIndexes(int partition, Bytes from, int limit) {
+        return reportFailure(storage.checkIndexes(partition, from, limit));
+    }
+
+    @Override
     public Future<Long> settle(int partition, long position) {
         return reportFailure(storage.settle(partition, position));
     }

@@ -1,0 +1,69 @@
+package io.trivet.worker.store;
+
+import static io.trivet.core.data.TestRows.entry;
+import static io.trivet.core.data.TestRows.write;
+import static io.trivet.fixture.Waits.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.worker.store.connection.StoreSettings;
+import io.vertx.pgclient.PgConnection;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tests how a worker builds the index for lists while it serves. */
+@ExtendWith(SharedPostgresExtension.class)
+class ListIndexTest {
+
+    @Test
+    void aRestartFinishesAnInterruptedBuild(TestDatabase database) {
+        TestDatabase.WorkerRun first = database.start();
+        EventLoopStore store = first.connect();
+        PgConnection older = database.session();
+        database.sql(older, "begin isolation level repeatable read; select from rows");
+        first.loop().onLoop(() -> first.database().maintainListIndex(Long.MAX_VALUE));
+        database.await("select from pg_stat_progress_create_index where phase like '%old snapshots'");
+
+        await(store.commit(write(0, entry("a", 1, 1, "v"))));
+        assertEquals(1, countKeys(store), "the build blocks neither writes nor lists");
+        TestDatabase.WorkerRun second = database.start();
+        database.sql(older, "commit");
+        assertEquals(List.of("rows_by_key_unused"), indexes(database));
+
+        assertEquals(1, countKeys(second.withListIndex().connect()));
+        assertEquals(List.of("rows_by_key_1"), indexes(database));
+    }
+
+    @Test
+    void anotherNumberOfLanesReplacesTheIndex(TestDatabase database) {
+        await(database.start().withListIndex().connect().commit(write(0, entry("a", 1, 1, "v"))));
+
+        assertEquals(
+                1,
+                countKeys(
+                        database.start(3, StoreSettings.DEFAULT).withListIndex().connect()));
+        assertEquals(List.of("rows_by_key_3"), indexes(database));
+    }
+
+    @Test
+    void aFullDiskGetsNoIndex(TestDatabase database) {
+        TestDatabase.WorkerRun worker = database.start();
+
+        worker.loop().get(() -> worker.database().maintainListIndex(1_000).otherwiseEmpty());
+
+        assertEquals(List.of(), indexes(database));
+    }
+
+    private static int countKeys(EventLoopStore store) {
+        return await(store.list(List.of(0), Bytes.EMPTY, Bytes.EMPTY, 10))
+                .items()
+                .size();
+    }
+
+    private static List<String> indexes(TestDatabase database) {
+        return database.sql("select indexname::text from pg_indexes where indexname like 'rows_by_key%'").stream()
+                .map(row -> row.getString(0))
+                .toList();
+    }
+}
