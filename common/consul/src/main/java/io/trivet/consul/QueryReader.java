@@ -23,6 +23,9 @@ import java.util.Set;
 final class QueryReader {
     private static final int MAX_REMOVED_KEYS = 64;
 
+    /** Among many holders, another one may end during each read. */
+    private static final int MAX_READS_OF_A_LIST = 3;
+
     private final HttpApi.Services services;
     private final ConsulQuery query;
     private final Caller caller;
@@ -58,10 +61,13 @@ final class QueryReader {
     private Future<?> readPage(Bytes after) {
         ClusterAccess cluster = new ClusterAccess(services, caller, ticket, timeoutMillis);
         SessionLookup sessions = new SessionLookup(cluster);
-        return sessions.readWithHolders(() -> fetch(cluster, after), List.of()).compose(items -> {
-            add(items, sessions);
-            return removeDeleted(items, sessions, cluster);
-        });
+        boolean isList = query.form() == ConsulQuery.Form.RECURSE || query.form() == ConsulQuery.Form.KEYS;
+        int maxReads = isList ? MAX_READS_OF_A_LIST : SessionLookup.UNTIL_DEADLINE;
+        return sessions.readWithHolders(() -> fetch(cluster, after), List.of(), maxReads)
+                .compose(items -> {
+                    add(items, sessions);
+                    return removeDeleted(items, sessions, cluster);
+                });
     }
 
     private Future<List<ListedKey>> fetch(ClusterAccess cluster, Bytes after) {

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /** Finds out for one request which sessions are live, and how their keys therefore appear. */
 final class SessionLookup {
     static final KeySpan RECORDS = KeySpan.of(ConsulSession.PREFIX, Bytes.EMPTY);
+    static final int UNTIL_DEADLINE = Integer.MAX_VALUE;
+
     private static final int READS_AT_A_TIME = 64;
     private static final int ID_CHARS = 36;
 
@@ -32,8 +34,10 @@ final class SessionLookup {
     /**
      * Reads keys, and then their holders and the named sessions. A holder may have ended between these two steps, so
      * the keys are then read again. A session without a record has ended before this request (S6).
+     *
+     * @param maxReads the last read counts even if another holder has ended
      */
-    Future<List<ListedKey>> readWithHolders(Supplier<Future<List<ListedKey>>> read, List<String> named) {
+    Future<List<ListedKey>> readWithHolders(Supplier<Future<List<ListedKey>>> read, List<String> named, int maxReads) {
         return read.get().compose(items -> {
             Stream<String> holders = items.stream().map(ConsulEntry::of).map(ConsulEntry::session);
             List<Bytes> records = Stream.concat(named.stream(), holders)
@@ -44,8 +48,8 @@ final class SessionLookup {
                     .toList();
             sessions.values().removeIf(ConsulSession::isLive);
             return loadAll(records, Bytes.EMPTY)
-                    .compose(loaded -> records.stream().anyMatch(this::hasEnded)
-                            ? readWithHolders(read, named)
+                    .compose(loaded -> maxReads > 1 && records.stream().anyMatch(this::hasEnded)
+                            ? readWithHolders(read, named, maxReads - 1)
                             : Future.succeededFuture(items));
         });
     }

@@ -76,7 +76,7 @@ final class WriteDraft {
         operations.forEach(operation -> keys.add(operation.key()));
         locks.forEach(lock -> keys.add(delayKey(lock.key())));
         SessionLookup sessions = new SessionLookup(cluster);
-        return sessions.readWithHolders(() -> cluster.readAll(keys), lockers)
+        return sessions.readWithHolders(() -> cluster.readAll(keys), lockers, SessionLookup.UNTIL_DEADLINE)
                 .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
                 .compose(result ->
                         result.map(Future::succeededFuture).orElseGet(() -> attempt(operations, locks, cluster, user)));

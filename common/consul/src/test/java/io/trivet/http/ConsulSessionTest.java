@@ -12,9 +12,11 @@ import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.Waits;
 import io.trivet.http.backend.HttpApiSettings;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class ConsulSessionTest extends ConsulFixture {
@@ -132,6 +134,29 @@ final class ConsulSessionTest extends ConsulFixture {
             destroy(id);
         });
         assertTrue(listed.is(200).text().contains("p/new"));
+    }
+
+    /** S6 */
+    @Test
+    void aListEndsAlthoughItsHoldersKeepEnding() {
+        for (int i = 0; i < 10; i++) {
+            server.workers.clockAhead.set(i * 10_000L);
+            hold("p/" + i, "release", 0);
+        }
+        // Each lookup of the last holder lets the time pass in which one more session ends.
+        String last = entry("p/9").getString("Session");
+        server.workers.clockAhead.set(205_000);
+        AtomicInteger lookups = new AtomicInteger();
+        server.workers.gate = operation -> {
+            if (operation.key().text().endsWith(last)) {
+                server.workers.clockAhead.set(205_000 + lookups.incrementAndGet() * 10_000L);
+            }
+            return Future.succeededFuture();
+        };
+
+        get("kv/p/?recurse").is(200);
+
+        assertEquals(3, lookups.get());
     }
 
     @Test
