@@ -22,7 +22,7 @@ final class AdaptiveRequestLimit {
     private static final long SLOW_MILLIS = GatewaySettings.Attempts.DEFAULTS.maxMillis();
 
     /** Inside the cluster, a user's operation waits behind those of all other users. So keep that wait short. */
-    private static final long FAST_MILLIS = SLOW_MILLIS / 2;
+    static final long FAST_MILLIS = SLOW_MILLIS / 2;
 
     /** Two round trips between continents. */
     private static final double MAX_DISTANCE_MILLIS = 400;

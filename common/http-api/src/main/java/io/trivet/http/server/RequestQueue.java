@@ -172,6 +172,16 @@ public final class RequestQueue {
             limit.record(leader, millis, servedOperations, countedOperations);
         }
 
+        /** For work that may also wait for other clients. It never lowers the limit below that of an idle node. */
+        public void recordWait(int leader) {
+            long millis = scheduler.nowMillis() - startedAt;
+            if (millis < AdaptiveRequestLimit.FAST_MILLIS) {
+                recordLatency(leader, millis, operations);
+            } else {
+                limit.takeBackGrowth(operations);
+            }
+        }
+
         /** A large batch would otherwise start all its writes on a stalled cluster, each with an unknown outcome. */
         public void recordUnavailable() {
             if (operations > MIN_PARALLELISM) {

@@ -60,7 +60,7 @@ public final class ClusterCalls {
      * @param requests admits every request for keys
      * @param bulk for requests with many operations, and for the reads of long polls
      * @param transfers for large values and pages. It is apart from {@code bulk}, because batches need both.
-     * @param snapshots they can wait long for busy keys, so their latency says nothing about the load
+     * @param snapshots they can wait long for busy keys, so a slow one is not a sign of overload
      */
     public record Queues(RequestQueue requests, RequestQueue bulk, RequestQueue transfers, RequestQueue snapshots) {}
 
@@ -233,7 +233,9 @@ public final class ClusterCalls {
                 new Work(Work.Kind.SNAPSHOT, OPERATIONS_PER_PAGE, bytes / 2, 0),
                 bytes,
                 deadline,
-                turn -> backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft())));
+                turn -> backend.listing()
+                        .page(new Query(span, keys, values, bytes, true, turn.millisLeft()))
+                        .andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
         int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
         return attempt.apply(KeyListing.SNAPSHOT_PAGE_KEYS, smallBytes)
                 .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));
