@@ -27,12 +27,15 @@ final class ScanThrottle {
     /** A lane with at most one operation in this time counts as idle. */
     private static final int IDLE_MILLIS_PER_OPERATION = 10;
 
+    /** After a failover, each of many partitions has one small page, whose time is mostly a round trip. */
+    private static final int MAX_URGENT_PAGES = 4;
+
     private final Scheduler scheduler;
     private final LongSupplier operations;
     private final ArrayDeque<Scan> urgent = new ArrayDeque<>();
     private final ArrayDeque<Scan> waiting = new ArrayDeque<>();
     private final StartLoop loop = new StartLoop();
-    private boolean runningUrgent;
+    private int runningUrgent;
     private boolean running;
     private boolean paused;
 
@@ -70,7 +73,7 @@ final class ScanThrottle {
 
     private void setRunning(boolean isUrgent, boolean runs) {
         if (isUrgent) {
-            runningUrgent = runs;
+            runningUrgent += runs ? 1 : -1;
         } else {
             running = runs;
         }
@@ -86,7 +89,7 @@ final class ScanThrottle {
     }
 
     boolean isIdle() {
-        return !running && !paused && !runningUrgent;
+        return !running && !paused && runningUrgent == 0;
     }
 
     private void pauseAfter(long elapsedMillis, long servedOperations) {
@@ -100,11 +103,12 @@ final class ScanThrottle {
     }
 
     private void startNext() {
-        loop.runWhile(() -> urgent.isEmpty() ? isIdle() && !waiting.isEmpty() : !runningUrgent, () -> {
-            Scan next = (urgent.isEmpty() ? waiting : urgent).remove();
-            if (!next.result.future().isComplete() && !next.failIfEnded()) {
-                next.start.run();
-            }
-        });
+        loop.runWhile(
+                () -> urgent.isEmpty() ? isIdle() && !waiting.isEmpty() : runningUrgent < MAX_URGENT_PAGES, () -> {
+                    Scan next = (urgent.isEmpty() ? waiting : urgent).remove();
+                    if (!next.result.future().isComplete() && !next.failIfEnded()) {
+                        next.start.run();
+                    }
+                });
     }
 }
