@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  */
 public final class ClusterKeyListing implements KeyListing {
     private static final long RETRY_DELAY_MILLIS = 25;
+    private static final long MAX_ROUTES_AGE_MILLIS = 20;
     private static final int WAIT_PER_PAUSE = 16;
 
     /** Only a lost message needs a repeat, because the search notices a failed leader. */
@@ -33,10 +34,14 @@ public final class ClusterKeyListing implements KeyListing {
     private static final long MARK_DELAY_MILLIS = 2;
     private static final long MAX_MARK_DELAY_MILLIS = 100;
 
+    /** A fault makes holds long or useless. After this time, a snapshot no longer waits for the whole rest. */
+    private static final long OVERDUE_MILLIS = 600;
+
     private final ListingTransport transport;
     private final Scheduler scheduler;
     private final LeaderSearch search;
     private final LongSupplier random;
+    private Optional<Routes> recentRoutes = Optional.empty();
 
     public ClusterKeyListing(
             ListingTransport transport, Scheduler scheduler, LeaderSearch search, LongSupplier random) {
@@ -69,30 +74,39 @@ public final class ClusterKeyListing implements KeyListing {
                 .map(PageMerger::page);
     }
 
-    private List<Integer> allPartitions() {
-        return IntStream.range(0, search.map().orElseThrow().partitions().size())
-                .boxed()
-                .toList();
+    /** Simultaneous lists share their routes, so that a list does not pay for each partition. */
+    private Routes allRoutes() {
+        if (recentRoutes.isEmpty() || scheduler.nowMillis() - recentRoutes.get().foundAt >= MAX_ROUTES_AGE_MILLIS) {
+            recentRoutes = Optional.of(
+                    routesTo(IntStream.range(0, partitionCount()).boxed().toList()));
+        }
+        return recentRoutes.get();
     }
 
-    private Map<Lane, List<Integer>> byLane(List<Integer> partitions) {
+    private int partitionCount() {
+        return search.map().orElseThrow().partitions().size();
+    }
+
+    private Routes routesTo(List<Integer> partitions) {
         Map<Lane, List<Integer>> byLane = new LinkedHashMap<>();
         for (int partition : partitions) {
             int leader = search.leader(partition);
             byLane.computeIfAbsent(new Lane(leader, transport.laneOf(leader, partition)), lane -> new ArrayList<>())
                     .add(partition);
         }
-        return byLane;
+        return new Routes(byLane, partitions.stream().anyMatch(search::isUnavailable), scheduler.nowMillis());
     }
 
     private record Lane(int worker, String name) {}
+
+    private record Routes(Map<Lane, List<Integer>> lanes, boolean anyUnavailable, long foundAt) {}
 
     /** Marks all lanes until none has changed between two rounds, and then lists the keys as of these marks. */
     private final class SnapshotAttempt {
         private final Query query;
         private final long deadline;
         private final long id = random.getAsLong() | 1;
-        private final Map<Lane, List<Integer>> lanes = byLane(allPartitions());
+        private final Map<Lane, List<Integer>> lanes = allRoutes().lanes;
         private final PageMerger measured;
         private boolean knownToFit;
 
@@ -119,7 +133,7 @@ public final class ClusterKeyListing implements KeyListing {
             long pauseMillis = RETRY_DELAY_MILLIS + (query.timeoutMillis() - millisLeft) / WAIT_PER_PAUSE;
             if (measured.page().more()) {
                 done.complete(Page.TOO_LARGE);
-            } else if (pauseMillis < millisLeft && allPartitions().stream().noneMatch(search::isUnavailable)) {
+            } else if (pauseMillis < millisLeft && !allRoutes().anyUnavailable) {
                 scheduler.schedule(pauseMillis, () -> new SnapshotAttempt(query, deadline, knownToFit).run(done));
             } else {
                 done.fail(new UnavailableException("No snapshot: a leader is not ready, or the keys are too busy."));
@@ -140,7 +154,9 @@ public final class ClusterKeyListing implements KeyListing {
             }
             // While a lane rests, two rounds in quick succession may still fit between two writes.
             Future<Void> delayed = scheduler.delay(delayMillis);
-            return restMillis == 0
+            long waitedMillis = query.timeoutMillis() - (deadline - scheduler.nowMillis());
+            boolean overdue = waitedMillis >= Math.min(OVERDUE_MILLIS, query.timeoutMillis() / 2);
+            return restMillis == 0 || overdue && last == Step.MARK
                     ? delayed.map(Optional.of(Step.HOLD))
                     : delayed.compose(elapsed -> markAll(Step.MARK)).map(Optional.of(Step.MARK));
         }
@@ -186,9 +202,9 @@ public final class ClusterKeyListing implements KeyListing {
         private final PageMerger merger;
         private final long snapshotId;
         private final boolean inShares;
-        private final List<Integer> all = allPartitions();
+
         private final Promise<PageMerger> done = Promise.promise();
-        private int missing = all.size();
+        private int missing = partitionCount();
 
         PageRequest(Query query, long deadline, long snapshotId, boolean inShares) {
             this.snapshotId = snapshotId;
@@ -202,21 +218,22 @@ public final class ClusterKeyListing implements KeyListing {
             Scheduler.Cancellable timer = scheduler.schedule(
                     millisLeft(),
                     () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."));
-            fetch(all);
+            fetch(allRoutes());
             return done.future().onComplete(result -> timer.cancel());
         }
 
-        private void fetch(List<Integer> partitions) {
-            if (partitions.stream().anyMatch(search::isUnavailable)) {
+        private void fetch(Routes routes) {
+            if (routes.anyUnavailable) {
                 fail("Cannot list keys: most replicas of a partition are down.");
             }
             if (!done.future().isComplete()) {
-                byLane(partitions).forEach((lane, some) -> fetch(lane.worker, some));
+                routes.lanes.forEach((lane, some) -> fetch(lane.worker, some));
             }
         }
 
         private void fetch(int worker, List<Integer> partitions) {
-            int limit = inShares ? KeyHash.likelyShare(query.limit(), partitions.size(), all.size()) : query.limit();
+            int limit =
+                    inShares ? KeyHash.likelyShare(query.limit(), partitions.size(), partitionCount()) : query.limit();
             LaneQuery asked = new LaneQuery(partitions, query.span(), limit, query.values(), snapshotId);
             Promise<LanePage> response = Promise.promise();
             send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
@@ -255,7 +272,7 @@ public final class ClusterKeyListing implements KeyListing {
                 fail("A lane may have lost its mark.");
             } else if (!done.future().isComplete()) {
                 Future.join(search.find(partitions), scheduler.delay(RETRY_DELAY_MILLIS))
-                        .onComplete(found -> fetch(partitions));
+                        .onComplete(found -> fetch(routesTo(partitions)));
             }
         }
 

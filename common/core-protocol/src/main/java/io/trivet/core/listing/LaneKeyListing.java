@@ -6,7 +6,6 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.replica.LaneReplicas;
-import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -15,7 +14,6 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,11 +21,9 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Lists the keys of the partitions that a lane leads.
@@ -51,33 +47,32 @@ public final class LaneKeyListing {
     private final LaneSnapshots snapshots;
     private final Supplier<Optional<LaneReplicas>> replicas;
     private final Scheduler scheduler;
+    private LeaderGroup lastLeaders;
 
     /** @param replicas returns empty while the lane has none */
     public LaneKeyListing(Supplier<Optional<LaneReplicas>> replicas, Scheduler scheduler) {
         this.snapshots = new LaneSnapshots(scheduler);
         this.replicas = replicas;
         this.scheduler = scheduler;
+        this.lastLeaders = new LeaderGroup(List.of(), this::verifiedLeader, scheduler);
     }
 
     /** Lists the requested partitions that have a verified leader in this lane. The response names the others. */
     public Future<LanePage> list(LaneQuery request) {
         snapshots.release(request.snapshotId());
-        Map<Integer, Leader> leaders = verifiedLeaders(request);
-        List<Integer> skipped = new ArrayList<>(request.partitions());
-        skipped.removeAll(leaders.keySet());
-        if (leaders.isEmpty()) {
-            return Future.succeededFuture(new LanePage(List.of(), false, skipped));
+        LeaderGroup leaders = leadersOf(request);
+        if (leaders.partitions().isEmpty()) {
+            return Future.succeededFuture(new LanePage(List.of(), false, leaders.skipped()));
         }
-        List<Ballot> ballots = ballots(leaders.values());
         int limit = request.span().delimiter().isEmpty() ? request.limit() : KEYS_PER_ENTRY * KEYS_PER_ENTRY;
         Map<Bytes, Optional<ListedKey>> replaced =
                 snapshots.replacedKeys(request).orElse(Map.of());
         return new Scan(replicas.get().orElseThrow(), leaders, request, replaced, scheduler)
                 .list(request.span(), limit, new LinkedHashSet<>(), 1)
-                .compose(page -> confirmLeaderships(leaders.values(), ballots).map(page))
+                .compose(page -> leaders.confirm().map(page))
                 .compose(page ->
                         !request.needsMark() || snapshots.replacedKeys(request).isPresent()
-                                ? Future.succeededFuture(new LanePage(page.items(), page.hasMore(), skipped))
+                                ? Future.succeededFuture(new LanePage(page.items(), page.hasMore(), leaders.skipped()))
                                 : Future.failedFuture("the snapshot's mark is lost"));
     }
 
@@ -88,11 +83,11 @@ public final class LaneKeyListing {
             snapshots.release(mark.query().snapshotId());
             return Future.succeededFuture(new SnapshotMark.Answer(false, 0));
         }
-        Map<Integer, Leader> leaders = verifiedLeaders(mark.query());
+        LeaderGroup leaders = leadersOf(mark.query());
         Optional<ClusterMap> map = replicas.get().flatMap(LaneReplicas::map);
         return map.isEmpty()
-                        || leaders.isEmpty()
-                        || leaders.size() < mark.query().partitions().size()
+                        || leaders.partitions().isEmpty()
+                        || !leaders.skipped().isEmpty()
                 ? Future.failedFuture("the lane lacks the cluster map or a verified leader")
                 : Future.succeededFuture(snapshots.mark(mark, map.get(), leaders));
     }
@@ -100,18 +95,18 @@ public final class LaneKeyListing {
     /** @param replaced overrides the present state of keys in a snapshot (N3). It grows during the scan. */
     private record Scan(
             LaneReplicas lane,
-            Map<Integer, Leader> leaders,
+            LeaderGroup leaders,
             LaneQuery request,
             Map<Bytes, Optional<ListedKey>> replaced,
             Scheduler scheduler) {
         Future<ListPage> list(KeySpan span, int limit, Set<ListedKey> entries, int queries) {
             // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after
             // the query may be there with a row that is never chosen.
-            NavigableSet<Bytes> dirty = dirtyKeys(span);
-            Future<ListPage> query = lane.storage()
-                    .list(List.copyOf(leaders.keySet()), span, limit, request.includeValues() ? MAX_BYTES : 0);
+            NavigableSet<Bytes> dirty = leaders.dirtyKeys(span);
+            Future<ListPage> query =
+                    lane.storage().list(leaders.partitions(), span, limit, request.includeValues() ? MAX_BYTES : 0);
             return query.compose(stored -> {
-                        dirty.addAll(dirtyKeys(span));
+                        dirty.addAll(leaders.dirtyKeys(span));
                         replaced.keySet().stream().filter(span::contains).forEach(dirty::add);
                         return correct(stored, dirty, scheduler.wallClockMillis(), this::read);
                     })
@@ -131,20 +126,13 @@ public final class LaneKeyListing {
                     });
         }
 
-        private NavigableSet<Bytes> dirtyKeys(KeySpan span) {
-            return leaders.values().stream()
-                    .flatMap(leader -> leader.cache().dirtyKeys().stream())
-                    .filter(span::contains)
-                    .collect(Collectors.toCollection(() -> new TreeSet<>(span.order())));
-        }
-
         private Future<Optional<ListedKey>> read(Bytes key) {
             if (request.snapshotId() == LaneQuery.ESTIMATE) {
                 return Future.succeededFuture(Optional.empty());
             } else if (replaced.containsKey(key)) {
                 return Future.succeededFuture(replaced.get(key));
             }
-            return leaders.get(lane.map().orElseThrow().partitionOf(key.array()))
+            return leaders.leaderOf(lane.map().orElseThrow().partitionOf(key.array()))
                     .execute(key, new Operation.Action.Get(), scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
                     .compose(LaneKeyListing::rowOf)
                     .map(found -> found.flatMap(row -> ListedKey.of(key, row, request.includeValues())))
@@ -152,38 +140,19 @@ public final class LaneKeyListing {
         }
     }
 
-    /** Confirms that no other leader can have written to these partitions during the query. */
-    private static Future<Void> confirmLeaderships(Collection<Leader> leaders, List<Ballot> ballotsBefore) {
-        return Future.all(leaders.stream()
-                        .map(each -> each.confirmation().request())
-                        .toList())
-                .compose(confirmed -> leaders.stream().allMatch(LaneKeyListing::isVerified)
-                                && ballots(leaders).equals(ballotsBefore)
-                        ? Future.succeededFuture()
-                        : Future.failedFuture("the leader changed during the listing"));
-    }
-
-    private static List<Ballot> ballots(Collection<Leader> leaders) {
-        return leaders.stream().map(each -> each.leadership().ballot()).toList();
-    }
-
     private static Bytes lastKey(ListPage stored) {
         return stored.items().get(stored.items().size() - 1).key();
     }
 
-    private Map<Integer, Leader> verifiedLeaders(LaneQuery request) {
-        Map<Integer, Leader> leaders = new TreeMap<>();
-        for (int partition : request.partitions()) {
-            replicas.get()
-                    .flatMap(lane -> lane.activeLeader(partition))
-                    .filter(LaneKeyListing::isVerified)
-                    .ifPresent(leader -> leaders.put(partition, leader));
+    private LeaderGroup leadersOf(LaneQuery request) {
+        if (!lastLeaders.serves(request.partitions())) {
+            lastLeaders = new LeaderGroup(request.partitions(), this::verifiedLeader, scheduler);
         }
-        return leaders;
+        return lastLeaders;
     }
 
-    private static boolean isVerified(Leader leader) {
-        return leader.leadership().isLeading() && leader.leadership().isVerified();
+    private Optional<Leader> verifiedLeader(int partition) {
+        return replicas.get().flatMap(lane -> lane.activeLeader(partition)).filter(LeaderGroup::isVerified);
     }
 
     /** Reads the dirty and expired keys again. Fails if any read fails, because a listing must not have gaps. */

@@ -2,7 +2,6 @@ package io.trivet.core.listing;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.cache.KeyCache;
-import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
@@ -34,6 +33,9 @@ final class LaneSnapshots {
     private static final long MAX_RENEWAL_HOLD_MILLIS = 200;
     private static final int REST_PER_HOLD = 3;
 
+    /** An overdue snapshot may ask for a hold during a rest. The lane makes up for at most this much rest later. */
+    private static final long MAX_POSTPONED_REST_MILLIS = 3_000;
+
     /** The pages of each snapshot take CPU time from the writers. So a shared hold counts up to this many times. */
     private static final int MAX_HOLD_WEIGHT = 3;
 
@@ -44,17 +46,19 @@ final class LaneSnapshots {
     private long holdStart;
     private int holdWeight;
     private long restEnd;
+    private long nextHoldAt;
     private long totalBytes;
 
     LaneSnapshots(Scheduler scheduler) {
         this.scheduler = scheduler;
         this.restEnd = scheduler.nowMillis();
+        this.nextHoldAt = restEnd;
     }
 
-    SnapshotMark.Answer mark(SnapshotMark request, ClusterMap map, Map<Integer, Leader> leaders) {
+    SnapshotMark.Answer mark(SnapshotMark request, ClusterMap map, LeaderGroup group) {
         long id = request.query().snapshotId();
-        if (request.step() == SnapshotMark.Step.HOLD && scheduler.nowMillis() >= restEnd) {
-            hold(id, envOf(leaders));
+        if (request.step() == SnapshotMark.Step.HOLD && scheduler.nowMillis() >= nextHoldAt) {
+            hold(id, envOf(group));
         } else {
             release(id);
         }
@@ -63,20 +67,22 @@ final class LaneSnapshots {
             marks.get(id).listable = true;
         } else {
             drop(id);
-            new Mark(request.query(), map, leaders).open();
+            new Mark(request.query(), map, group).open();
         }
-        return new SnapshotMark.Answer(unchanged, Math.max(0, restEnd - scheduler.nowMillis()));
+        // All waiting snapshots should join a running hold, so that they do not become overdue one after the other.
+        long waitEnd = request.step() == SnapshotMark.Step.HOLD || !holds.isEmpty() ? nextHoldAt : restEnd;
+        return new SnapshotMark.Answer(unchanged, Math.max(0, waitEnd - scheduler.nowMillis()));
     }
 
-    private static ReplicaEnvironment envOf(Map<Integer, Leader> leaders) {
-        return leaders.values().iterator().next().leadership().env();
+    private static ReplicaEnvironment envOf(LeaderGroup group) {
+        return group.leaders().get(0).leadership().env();
     }
 
     /** Returns the marked state of the keys that have changed since, or empty if a change may have gone unseen (N4). */
     Optional<Map<Bytes, Optional<ListedKey>>> replacedKeys(LaneQuery query) {
         return Optional.ofNullable(marks.get(query.snapshotId()))
-                .filter(mark -> mark.leaders.keySet().containsAll(query.partitions()))
-                .filter(mark -> mark.leaders.values().stream()
+                .filter(mark -> mark.query.partitions().equals(query.partitions()))
+                .filter(mark -> mark.group.leaders().stream()
                         .allMatch(each -> each.observers().contains(mark)))
                 .map(mark -> mark.replaced);
     }
@@ -102,17 +108,26 @@ final class LaneSnapshots {
     void release(long id) {
         Promise<Void> hold = holds.remove(id);
         if (hold != null) {
-            // A paused process must not rest for a multiple of its pause.
-            long heldMillis = Math.min(holdWeight * (1 + scheduler.nowMillis() - holdStart), MAX_HOLD_MILLIS);
-            restEnd = holds.isEmpty() ? scheduler.nowMillis() + REST_PER_HOLD * heldMillis : restEnd;
+            if (holds.isEmpty()) {
+                startRest();
+            }
             hold.complete();
         }
+    }
+
+    private void startRest() {
+        long now = scheduler.nowMillis();
+        // A paused process must not rest for a multiple of its pause.
+        long heldMillis = Math.min(1 + now - holdStart, MAX_HOLD_MILLIS);
+        long postponedMillis = Math.max(0, restEnd - holdStart);
+        restEnd = now + postponedMillis + REST_PER_HOLD * Math.min(holdWeight * heldMillis, MAX_HOLD_MILLIS);
+        nextHoldAt = Math.max(now + heldMillis, restEnd - MAX_POSTPONED_REST_MILLIS);
     }
 
     void drop(long id) {
         Mark mark = marks.remove(id);
         if (mark != null) {
-            mark.leaders.values().forEach(leader -> leader.observers().remove(mark));
+            mark.group.leaders().forEach(leader -> leader.observers().remove(mark));
             mark.timer.cancel();
             mark.listable = false;
             totalBytes -= mark.bytes;
@@ -123,7 +138,7 @@ final class LaneSnapshots {
     private final class Mark implements WriteObservers.Observer {
         private final LaneQuery query;
         private final ClusterMap map;
-        private final Map<Integer, Leader> leaders;
+        private final LeaderGroup group;
         private final Scheduler.Cancellable timer;
         private final long wallClockMillis = scheduler.wallClockMillis();
         private final Map<Bytes, Optional<ListedKey>> replaced = new HashMap<>();
@@ -131,22 +146,20 @@ final class LaneSnapshots {
         private boolean listable;
         private long bytes;
 
-        Mark(LaneQuery query, ClusterMap map, Map<Integer, Leader> leaders) {
+        Mark(LaneQuery query, ClusterMap map, LeaderGroup group) {
             this.query = query;
             this.map = map;
-            this.leaders = leaders;
+            this.group = group;
             this.timer = scheduler.schedule(MAX_AGE_MILLIS, () -> drop(query.snapshotId()));
         }
 
         void open() {
             marks.put(query.snapshotId(), this);
-            for (Leader leader : leaders.values()) {
-                leader.observers().add(this);
-                for (Bytes key : leader.cache().dirtyKeys()) {
-                    if (knownRow(key).flatMap(row -> row.state().intent()).isPresent()) {
-                        changed = true;
-                        leader.abortIntentWhenOverdue(key);
-                    }
+            group.leaders().forEach(leader -> leader.observers().add(this));
+            for (Bytes key : group.dirtyKeys(query.span())) {
+                if (knownRow(key).flatMap(row -> row.state().intent()).isPresent()) {
+                    changed = true;
+                    group.leaderOf(map.partitionOf(key.array())).abortIntentWhenOverdue(key);
                 }
             }
             count(BYTES_PER_MARK);
@@ -196,7 +209,7 @@ final class LaneSnapshots {
         private boolean mustWait(Operation operation) {
             // A reader must not cost an owner its lock or key (N7).
             boolean renews = operation.action() instanceof Action.OnLock || operation.action() instanceof Action.Touch;
-            if (renews && scheduler.nowMillis() - holdStart >= envOf(leaders).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
+            if (renews && scheduler.nowMillis() - holdStart >= envOf(group).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
                 return false;
             }
             return operation.action() instanceof TransactionStep.WriteIntent claim
@@ -210,7 +223,7 @@ final class LaneSnapshots {
         @Override
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();
-            long millis = envOf(leaders).blockedMillis();
+            long millis = envOf(group).blockedMillis();
             return currentHold()
                     .filter(any -> next.state().intent().isEmpty())
                     .filter(any -> knownRow(key)
@@ -229,7 +242,7 @@ final class LaneSnapshots {
         }
 
         private KeyCache cacheOf(Bytes key) {
-            return leaders.get(map.partitionOf(key.array())).cache();
+            return group.leaderOf(map.partitionOf(key.array())).cache();
         }
     }
 }

@@ -9,6 +9,6 @@ public record SnapshotMark(LaneQuery query, Step step) {
         END
     }
 
-    /** @param restMillis the lane holds no writes for this long */
+    /** @param restMillis the rest that is left; after {@code HOLD}, only the part that the lane cannot postpone */
     public record Answer(boolean unchanged, long restMillis) {}
 }

@@ -14,7 +14,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.listing.SnapshotMark.Step;
 import io.trivet.core.topology.ClusterMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests how long a lane rests after a hold (N6). */
@@ -46,6 +46,18 @@ final class LaneSnapshotsTest {
         assertEquals(3_000, restAfterHold(500, List.of(1, 3, 5)));
     }
 
+    @Test
+    void anOverdueSnapshotPostponesMostOfTheRest() {
+        send(1, Step.HOLD);
+        scheduler.stall(49);
+        snapshots.release(1);
+        assertEquals(50, send(3, Step.HOLD).restMillis(), "writers always get as long as the hold took");
+
+        scheduler.advance(50);
+
+        assertEquals(100 + 30, restAfterHold(10, List.of(3)));
+    }
+
     /** Lets the snapshots share one hold, and waits until the rest is over. */
     private long restAfterHold(long holdMillis, List<Integer> snapshotIds) {
         snapshotIds.forEach(id -> send(id, Step.HOLD));
@@ -59,6 +71,7 @@ final class LaneSnapshotsTest {
 
     private SnapshotMark.Answer send(long snapshotId, Step step) {
         LaneQuery query = new LaneQuery(List.of(0), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 1, false, snapshotId);
-        return snapshots.mark(new SnapshotMark(query, step), MAP, Map.of(0, leader));
+        return snapshots.mark(
+                new SnapshotMark(query, step), MAP, new LeaderGroup(List.of(0), any -> Optional.of(leader), scheduler));
     }
 }

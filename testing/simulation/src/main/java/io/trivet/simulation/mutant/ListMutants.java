@@ -11,19 +11,19 @@ final class ListMutants {
             Mutant.of(
                     "a list is not confirmed",
                     5_000,
-                    in("LaneKeyListing")
-                            .replace("confirmLeaderships(leaders.values(), ballots)", "Future.succeededFuture()")),
+                    in("LaneKeyListing").replace("leaders.confirm()", "Future.succeededFuture()")),
             Mutant.of(
                     "a leader lists before it is verified",
-                    in("LaneKeyListing").remove("&& leader.leadership().isVerified()")),
+                    in("LeaderGroup").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "a list trusts the keys that were dirty before its query",
                     Scenario.LATE_OWN_ROW,
-                    in("LaneKeyListing").replace("dirty = dirtyKeys(span)", "dirty = new TreeSet<>(span.order())")),
+                    in("LaneKeyListing")
+                            .replace("dirty = leaders.dirtyKeys(span)", "dirty = new TreeSet<>(span.order())")),
             Mutant.of(
                     "a list trusts the keys that became dirty during its query",
                     Scenario.EARLY_OWN_ROW,
-                    in("LaneKeyListing").remove("dirty.addAll(dirtyKeys(span));")),
+                    in("LaneKeyListing").remove("dirty.addAll(leaders.dirtyKeys(span));")),
             Mutant.of(
                     "a list shows expired keys",
                     in("LaneKeyListing").replace("item.expiresAt() <= wallClockMillis", "false")),
@@ -51,7 +51,11 @@ final class ListMutants {
             Mutant.of(
                     "N6: a lane does not rest after a snapshot's hold",
                     Scenario.ENDLESS_HOLDS,
-                    in("LaneSnapshots").remove("&& scheduler.nowMillis() >= restEnd")),
+                    in("LaneSnapshots").remove("&& scheduler.nowMillis() >= nextHoldAt")),
+            Mutant.of(
+                    "N6: a lane forgets the rest that it has postponed",
+                    Scenario.ENDLESS_HOLDS,
+                    in("LaneSnapshots").remove("+ postponedMillis")),
             Mutant.of(
                     "N7: a snapshot holds renewals like other writes",
                     Scenario.RENEWAL_DURING_HOLD,
@@ -59,7 +63,7 @@ final class ListMutants {
             Mutant.of(
                     "N8: an expiry waits for the whole hold",
                     Scenario.EXPIRY_DURING_HOLD,
-                    in("LaneSnapshots").replace("envOf(leaders).blockedMillis()", "MAX_HOLD_MILLIS")),
+                    in("LaneSnapshots").replace("envOf(group).blockedMillis()", "MAX_HOLD_MILLIS")),
             Mutant.of(
                     "N9: the estimate of a snapshot's size waits for intents",
                     Scenario.ESTIMATE_DURING_INTENT,

@@ -87,15 +87,15 @@ final class ListScenarios {
         ScriptedCluster cluster = withValue("v");
         LaneKeyListing listing = cluster.worker(A).newListing();
         List<Future<OperationResponse>> writes = new ArrayList<>();
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < 2_000; i++) {
             listing.mark(new SnapshotMark(ScriptedWorker.allKeys(1 + i % 10), SnapshotMark.Step.HOLD));
             writes.add(cluster.worker(A).put(KEY, "v"));
             cluster.run(20);
         }
         long done = writes.stream().filter(ScriptedWorker::isDone).count();
-        return done >= 280 && done < 400
+        return done >= 1_400 && done < 2_000
                 ? Optional.empty()
-                : Optional.of(done + " of 400 writes have passed the holds");
+                : Optional.of(done + " of 2,000 writes have passed the holds");
     }
 
     /** A key has 500 ms left when a long hold starts. Its owner keeps sending touches. */

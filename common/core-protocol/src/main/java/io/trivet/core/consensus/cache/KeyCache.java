@@ -245,6 +245,10 @@ public final class KeyCache implements KeyQueue.Cache {
                 .toList();
     }
 
+    public boolean mayHaveDirtyKeys() {
+        return !possiblyDirty.isEmpty() || !keysInDoubt.isEmpty();
+    }
+
     public boolean isKnown(Bytes key) {
         return queues.containsKey(key) && queues.get(key).chosenRow().isKnown();
     }

@@ -6,16 +6,16 @@ import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The observers of a leader's writes. The leader removes all of them when another leader may have written. So an
  * observer that is still here has seen every change since it was added.
  */
 public final class WriteObservers {
-    /** Never modified, so that an observer can remove itself during a call. */
-    private List<Observer> observers = List.of();
+    /** An observer can remove itself during a call. */
+    private final List<Observer> observers = new CopyOnWriteArrayList<>();
 
     /** Sees each row before and after its replication, and may delay it. */
     public interface Observer {
@@ -38,11 +38,11 @@ public final class WriteObservers {
     WriteObservers() {}
 
     public void add(Observer observer) {
-        observers = Stream.concat(observers.stream(), Stream.of(observer)).toList();
+        observers.add(observer);
     }
 
     public void remove(Observer observer) {
-        observers = observers.stream().filter(other -> other != observer).toList();
+        observers.remove(observer);
     }
 
     public boolean contains(Observer observer) {
@@ -50,7 +50,7 @@ public final class WriteObservers {
     }
 
     public void clear() {
-        observers = List.of();
+        observers.clear();
     }
 
     /** A write waits for one observer only, so that their delays cannot add up. */

@@ -1,0 +1,110 @@
+package io.trivet.core.listing;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+
+/**
+ * The verified leaders of some partitions in one lane, each under one ballot. Most lists ask for the same partitions,
+ * so they share a group and its confirmations.
+ */
+final class LeaderGroup {
+
+    private final Scheduler scheduler;
+    private final List<Integer> partitions = new ArrayList<>();
+    private final List<Integer> skipped = new ArrayList<>();
+    private final List<Leader> leaders = new ArrayList<>();
+    private final List<Ballot> ballots = new ArrayList<>();
+    private final Map<Integer, Leader> byPartition = new HashMap<>();
+    private Optional<Future<Void>> nextConfirmation = Optional.empty();
+
+    LeaderGroup(List<Integer> requested, IntFunction<Optional<Leader>> verifiedLeader, Scheduler scheduler) {
+        this.scheduler = scheduler;
+        for (int partition : requested) {
+            Optional<Leader> leader = verifiedLeader.apply(partition);
+            if (leader.isEmpty()) {
+                skipped.add(partition);
+            } else if (byPartition.put(partition, leader.get()) == null) {
+                partitions.add(partition);
+                leaders.add(leader.get());
+                ballots.add(leader.get().leadership().ballot());
+            }
+        }
+    }
+
+    static boolean isVerified(Leader leader) {
+        return leader.leadership().isLeading() && leader.leadership().isVerified();
+    }
+
+    List<Integer> partitions() {
+        return partitions;
+    }
+
+    /** Returns the requested partitions without a verified leader. */
+    List<Integer> skipped() {
+        return skipped;
+    }
+
+    List<Leader> leaders() {
+        return leaders;
+    }
+
+    Leader leaderOf(int partition) {
+        return byPartition.get(partition);
+    }
+
+    /** Whether a new group for these partitions would be the same. */
+    boolean serves(List<Integer> requested) {
+        return skipped.isEmpty() && partitions.equals(requested) && isUnchanged();
+    }
+
+    private boolean isUnchanged() {
+        for (int i = 0; i < leaders.size(); i++) {
+            if (!isVerified(leaders.get(i))
+                    || !leaders.get(i).leadership().ballot().equals(ballots.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    NavigableSet<Bytes> dirtyKeys(KeySpan span) {
+        NavigableSet<Bytes> dirty = new TreeSet<>(span.order());
+        for (Leader leader : leaders) {
+            if (leader.cache().mayHaveDirtyKeys()) {
+                leader.cache().dirtyKeys().stream().filter(span::contains).forEach(dirty::add);
+            }
+        }
+        return dirty;
+    }
+
+    /** Confirms that no other leader can have written to these partitions before this call. */
+    Future<Void> confirm() {
+        if (nextConfirmation.isEmpty()) {
+            Future<Void> endOfTurn = Future.future(turn -> scheduler.runAtEndOfTurn(turn::complete));
+            nextConfirmation = Optional.of(endOfTurn.compose(now -> confirmNow()));
+        }
+        return nextConfirmation.get();
+    }
+
+    private Future<Void> confirmNow() {
+        nextConfirmation = Optional.empty();
+        return Future.all(leaders.stream()
+                        .map(each -> each.confirmation().request())
+                        .toList())
+                .compose(confirmed -> isUnchanged()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture("the leader changed during the listing"));
+    }
+}
