@@ -52,7 +52,7 @@ public final class ChaosRun implements AutoCloseable {
             boolean enough = load.hasCheckedEnough(time);
             load.stop();
             String history = load.verify(true);
-            assertTrue(enough, "Too few transfers, reads or backups of the bank succeeded during the faults.");
+            assertTrue(enough, "Too few transfers, reads, snapshots or backups succeeded during the faults.");
             progress.log("PASSED with seed %d: %s.", seed, history);
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());

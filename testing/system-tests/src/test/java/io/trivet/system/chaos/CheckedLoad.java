@@ -29,6 +29,7 @@ public final class CheckedLoad implements AutoCloseable {
     // A run with fewer successes for each minute of faults has checked too little of the bank.
     private static final int MIN_TRANSFERS = 100;
     private static final int MIN_READS = 5;
+    private static final int MIN_SNAPSHOTS = 2;
     private static final int MIN_BACKUPS = 2;
 
     private final ClientEventLoop loop = new ClientEventLoop();
@@ -110,11 +111,12 @@ public final class CheckedLoad implements AutoCloseable {
         backups.check();
     }
 
-    /** Whether enough transfers, reads and backups of the bank have succeeded for faults of this length. */
+    /** Whether enough transfers, reads, snapshots and backups of the bank have succeeded for faults of this length. */
     public boolean hasCheckedEnough(Duration time) {
         BankLoad.Counts counts = bank.counts();
         return counts.transfers() >= MIN_TRANSFERS * time.toMinutes()
                 && counts.reads() >= MIN_READS * time.toMinutes()
+                && counts.snapshots() >= MIN_SNAPSHOTS * time.toMinutes()
                 && backups.checked() >= MIN_BACKUPS * time.toMinutes();
     }
 

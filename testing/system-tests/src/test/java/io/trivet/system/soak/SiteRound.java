@@ -172,7 +172,7 @@ public final class SiteRound implements AutoCloseable {
                 "the bank's progress",
                 () -> assertTrue(
                         load.hasCheckedEnough(Duration.between(start, Instant.now())),
-                        "Too few transfers, reads or backups of the bank succeeded during the faults."));
+                        "Too few transfers, reads, snapshots or backups succeeded during the faults."));
         // After a write with a fast clock's time, a key may reject correct idempotency keys until that time has come.
         TimedWait.sleep(Duration.between(Instant.now(), latestClockTime));
         loadIsSound = loadIsSound && failures.check("the responses", load::stop);
