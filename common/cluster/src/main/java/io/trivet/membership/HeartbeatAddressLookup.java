@@ -1,8 +1,7 @@
 package io.trivet.membership;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.data.DatabaseLineage;
-import io.trivet.core.topology.DiskLevel;
-import io.trivet.core.topology.RoundTrips;
 import io.trivet.membership.ClusterMembership.LocalLanes;
 import io.trivet.transport.message.EventBusAddresses;
 import java.util.Comparator;
@@ -22,32 +21,8 @@ public final class HeartbeatAddressLookup implements AddressLookup {
     }
 
     @Override
-    public boolean isSlow(int worker) {
-        return nodeList.isSlow(worker);
-    }
-
-    @Override
-    public DiskLevel disk(int worker) {
-        return nodeList.disk(worker);
-    }
-
-    @Override
-    public boolean hasDatabase(int worker) {
-        return nodeList.liveWorker(worker)
-                .filter(node -> node.heartbeat().store().status().isUsable())
-                .isPresent();
-    }
-
-    @Override
-    public boolean hasDamage(int worker, int partition) {
-        return nodeList.liveWorker(worker)
-                .filter(node -> node.impairments().damagedPartitions().contains(partition))
-                .isPresent();
-    }
-
-    @Override
-    public RoundTrips roundTrips() {
-        return nodeList.roundTrips();
+    public WorkerHealth health() {
+        return nodeList;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.trivet.membership;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
@@ -26,7 +27,7 @@ import java.util.function.Predicate;
  * Tracks the nodes of the cluster from their heartbeats, which reveal a failure seconds before Hazelcast does. One
  * event loop updates the list, and any thread may read it.
  */
-public final class NodeList {
+public final class NodeList implements WorkerHealth {
     /** Bounds the memory of the list. Further nodes are ignored. */
     private static final int MAX_NODES = 1_000;
 
@@ -62,6 +63,7 @@ public final class NodeList {
         return snapshot;
     }
 
+    @Override
     public RoundTrips roundTrips() {
         return roundTrips;
     }
@@ -75,10 +77,25 @@ public final class NodeList {
     }
 
     /** Every write asks this, so the usual case does not read the clock. */
+    @Override
     public DiskLevel disk(int worker) {
         DiskLevel reported =
                 snapshot.worker(worker).map(node -> node.impairments().disk()).orElse(DiskLevel.OK);
         return reported == DiskLevel.OK || liveWorker(worker).isPresent() ? reported : DiskLevel.OK;
+    }
+
+    @Override
+    public boolean hasDatabase(int worker) {
+        return liveWorker(worker)
+                .filter(node -> node.heartbeat().store().status().isUsable())
+                .isPresent();
+    }
+
+    @Override
+    public boolean hasDamage(int worker, int partition) {
+        return liveWorker(worker)
+                .filter(node -> node.impairments().damagedPartitions().contains(partition))
+                .isPresent();
     }
 
     /** Whether the worker is live and reports a healthy database. */
@@ -113,6 +130,7 @@ public final class NodeList {
     }
 
     /** Whether most other workers find this worker much slower than the rest. */
+    @Override
     public boolean isSlow(int worker) {
         return slow.contains(worker);
     }

@@ -38,7 +38,7 @@ final class HeartbeatAddressLookupTest {
     void onlyADatabaseThatAnswersInTimeCounts(Heartbeat.Status status, boolean counts) {
         Heartbeat heartbeat = MembershipSamples.worker(other, 1, 2, 1, Map.of());
         localNode.nodeList().onHeartbeat(MembershipSamples.withStorage(heartbeat, status, DiskLevel.OK));
-        assertEquals(counts, directory.hasDatabase(1));
+        assertEquals(counts, directory.health().hasDatabase(1));
     }
 
     @Test

@@ -40,12 +40,12 @@ final class RpcWorkerClient implements WorkerClient {
 
     @Override
     public boolean isSlow(int worker) {
-        return directory.isSlow(worker);
+        return directory.health().isSlow(worker);
     }
 
     @Override
     public RoundTrips roundTrips() {
-        return directory.roundTrips();
+        return directory.health().roundTrips();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.trivet.worker.role;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaClient;
@@ -59,7 +60,7 @@ final class LaneReplicaClient implements ReplicaClient {
         this.scheduler = scheduler;
         this.directory = directory;
         this.timeoutMillis = timeoutMillis;
-        this.latency = new ReplicaLatency(scheduler, directory::roundTrips);
+        this.latency = new ReplicaLatency(scheduler, directory.health()::roundTrips);
     }
 
     /** Breaks a construction cycle: the endpoint delivers requests to the lane, and the lane sends through it. */
@@ -81,28 +82,8 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     @Override
-    public boolean isSlow(int worker) {
-        return directory.isSlow(worker);
-    }
-
-    @Override
-    public DiskLevel disk(int worker) {
-        return directory.disk(worker);
-    }
-
-    @Override
-    public boolean hasDatabase(int worker) {
-        return directory.hasDatabase(worker);
-    }
-
-    @Override
-    public boolean hasDamage(int worker, int partition) {
-        return directory.hasDamage(worker, partition);
-    }
-
-    @Override
-    public RoundTrips roundTrips() {
-        return directory.roundTrips();
+    public WorkerHealth health() {
+        return directory.health();
     }
 
     /** Other workers may have a different number of lanes, so the result depends on the partition. */

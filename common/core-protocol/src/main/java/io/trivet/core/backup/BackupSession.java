@@ -14,6 +14,7 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.topology.RoundTrips;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -189,12 +190,12 @@ final class BackupSession implements WriteObservers.Observer {
         release();
         Hold begun = new Hold(Promise.promise(), Promise.promise());
         hold = Optional.of(begun);
-        env.scheduler()
-                .schedule(BackupSettings.limitedHoldMillis(millis, env.client().roundTrips()), () -> {
-                    if (hold.filter(current -> current == begun).isPresent()) {
-                        release();
-                    }
-                });
+        RoundTrips roundTrips = env.client().health().roundTrips();
+        env.scheduler().schedule(BackupSettings.limitedHoldMillis(millis, roundTrips), () -> {
+            if (hold.filter(current -> current == begun).isPresent()) {
+                release();
+            }
+        });
         return running.isEmpty() ? Future.succeededFuture() : begun.idle.future();
     }
 

@@ -13,6 +13,7 @@ import io.trivet.core.consensus.protocol.ReplicaLatency;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.Ballot;
@@ -142,7 +143,12 @@ public final class SimLane implements StallDetectingStorage.Listener {
         return Math.max(STALL_LIMIT_MILLIS, cluster.profile().isSlow() ? latency.expectedCommitMillis() : 0);
     }
 
-    private final class Client implements ReplicaClient {
+    private final class Client implements ReplicaClient, WorkerHealth {
+        @Override
+        public WorkerHealth health() {
+            return this;
+        }
+
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
             if (worker == process.node().number()) {

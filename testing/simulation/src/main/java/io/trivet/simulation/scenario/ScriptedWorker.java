@@ -1,5 +1,6 @@
 package io.trivet.simulation.scenario;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -216,7 +217,13 @@ final class ScriptedWorker {
         return write.succeeded() && write.result().outcome() instanceof OperationOutcome.Done;
     }
 
-    private final class Client implements ReplicaClient {
+    private final class Client implements ReplicaClient, WorkerHealth {
+@Override
+public WorkerHealth health() {
+        return this;
+    }
+
+    
 
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {

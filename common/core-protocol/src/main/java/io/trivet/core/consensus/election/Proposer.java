@@ -94,7 +94,7 @@ public final class Proposer {
     }
 
     public QuorumSpace space() {
-        return new QuorumSpace(env.client(), config);
+        return new QuorumSpace(env.client().health(), config);
     }
 
     /** Any successful response under this ballot counts as a promise. A confirmation may cover several partitions. */

@@ -85,7 +85,7 @@ public final class ReadConfirmationBatcher {
             }
             WorkerSet replicas = proposer.replicas();
             // A slow replica nearby may still answer before a distant one.
-            if (!slow.isEmpty() && env.client().roundTrips().longestMillis() > 0) {
+            if (!slow.isEmpty() && env.client().health().roundTrips().longestMillis() > 0) {
                 return replicas;
             }
             int self = env.self();
@@ -105,7 +105,7 @@ public final class ReadConfirmationBatcher {
         }
 
         private int nearest(WorkerSet replicas, int start, WorkerSet selected) {
-            RoundTrips roundTrips = env.client().roundTrips();
+            RoundTrips roundTrips = env.client().health().roundTrips();
             int nearest = NONE;
             for (int i = 0; i < replicas.size(); i++) {
                 int worker = replicas.get((start + i) % replicas.size());
@@ -159,7 +159,7 @@ public final class ReadConfirmationBatcher {
             Map<Address, List<Vote>> quorums = byAddress(vote -> selector.select(vote.proposer()));
             unanswered = quorums.size();
             quorums.keySet().forEach(address -> askedFirst = askedFirst.with(address.worker));
-            long distanceMillis = env.client().roundTrips().millisToAll(askedFirst);
+            long distanceMillis = env.client().health().roundTrips().millisToAll(askedFirst);
             if (distanceMillis > 0) {
                 delayMillis += distanceMillis;
                 env.scheduler().schedule(OVERLAP_AFTER_MILLIS, answered::tryComplete);

@@ -76,7 +76,7 @@ final class Scrub {
 
     private boolean hasDamage() {
         return leadership.config().voters().stream()
-                .anyMatch(voter -> leadership.env().client().hasDamage(voter, leadership.partition()));
+                .anyMatch(voter -> leadership.env().client().health().hasDamage(voter, leadership.partition()));
     }
 
     private void moveOn(ScrubProgress page) {

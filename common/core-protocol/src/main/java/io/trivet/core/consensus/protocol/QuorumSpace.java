@@ -6,7 +6,7 @@ import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
 
 /** Judges the disks of a partition's replicas together. See docs/internals/full-disks.md. */
-public record QuorumSpace(ReplicaClient client, PartitionConfig config) {
+public record QuorumSpace(WorkerHealth health, PartitionConfig config) {
     /** Returns the level that limits the partition's writes. A low disk limits none, so it counts as OK. */
     public DiskLevel level() {
         if (!needsWorkerAt(DiskLevel.FULL)) {
@@ -26,7 +26,7 @@ public record QuorumSpace(ReplicaClient client, PartitionConfig config) {
     }
 
     private boolean isExhausted(int worker) {
-        return client.disk(worker) == DiskLevel.EXHAUSTED;
+        return health.disk(worker) == DiskLevel.EXHAUSTED;
     }
 
     private boolean needsWorkerAt(DiskLevel level) {
@@ -37,7 +37,7 @@ public record QuorumSpace(ReplicaClient client, PartitionConfig config) {
     /** Uses no stream, because it runs for every write. */
     private boolean hasWorkerAt(DiskLevel level, WorkerSet workers) {
         for (int i = 0; i < workers.size(); i++) {
-            if (client.disk(workers.get(i)).isAtLeast(level)) {
+            if (health.disk(workers.get(i)).isAtLeast(level)) {
                 return true;
             }
         }
@@ -47,7 +47,7 @@ public record QuorumSpace(ReplicaClient client, PartitionConfig config) {
     private boolean hasQuorumBelow(DiskLevel level) {
         int[] withRoom = config.replicas().stream()
                 .filter(worker ->
-                        client.hasDatabase(worker) && !client.disk(worker).isAtLeast(level))
+                        health.hasDatabase(worker) && !health.disk(worker).isAtLeast(level))
                 .toArray();
         return Quorum.of(config).isReachedBy(WorkerSet.of(withRoom));
     }

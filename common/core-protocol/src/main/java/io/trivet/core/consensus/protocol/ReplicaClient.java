@@ -33,32 +33,16 @@ public interface ReplicaClient {
         return false;
     }
 
-    /** Whether the worker is so much slower than the others that it should not lead. */
-    default boolean isSlow(int worker) {
-        return false;
-    }
-
     /** Returns the version whose requests all replicas understand. */
     default int clusterVersion() {
         return Release.THIRD_CLUSTER_VERSION;
     }
 
-    /** Returns the level that the worker reports, or OK if the worker is silent. */
-    default DiskLevel disk(int worker) {
-        return DiskLevel.OK;
-    }
-
-    /** Whether the worker is live, and its database answers in time. */
-    default boolean hasDatabase(int worker) {
-        return true;
-    }
-
-    /** Whether the worker reports recent or lasting damage in its replica of the partition. */
-    default boolean hasDamage(int worker, int partition) {
-        return false;
+    default WorkerHealth health() {
+        return WorkerHealth.ALL_HEALTHY;
     }
 
     default RoundTrips roundTrips() {
-        return RoundTrips.NONE;
+        return health().roundTrips();
     }
 }

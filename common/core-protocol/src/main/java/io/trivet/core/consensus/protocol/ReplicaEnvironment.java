@@ -54,12 +54,12 @@ public record ReplicaEnvironment(
 
     /** Adds the round trip to the most distant worker. */
     public long withDistance(long millis) {
-        return millis + client.roundTrips().longestMillis();
+        return millis + client.health().roundTrips().longestMillis();
     }
 
     /** Returns how long these replicas get to answer before a request is resent. */
     public long resendMillis(WorkerSet replicas) {
-        return settings.times().resendMillis() + client.roundTrips().millisToAll(replicas);
+        return settings.times().resendMillis() + client.health().roundTrips().millisToAll(replicas);
     }
 
     /** Varies a delay by up to 25%, so that nodes that start together do not stay in lockstep. */

@@ -33,7 +33,7 @@ final class LeaderProbe {
 
     /** Completes with true if a quorum has confirmed the leader in time. */
     Future<Boolean> run() {
-        if (env.client().isUnreachable(leader) || env.client().isSlow(leader)) {
+        if (env.client().isUnreachable(leader) || env.client().health().isSlow(leader)) {
             return Future.succeededFuture(false);
         }
         Runnable giveUp = () -> stillLeading.tryComplete(false);
@@ -58,7 +58,7 @@ final class LeaderProbe {
 
     private long timeoutMillis() {
         return env.probeTimeoutMillis()
-                + BURST_ROUND_TRIPS * env.client().roundTrips().millisTo(leader);
+                + BURST_ROUND_TRIPS * env.client().health().roundTrips().millisTo(leader);
     }
 
     private Future<Boolean> probe(boolean needsQuorum) {

@@ -97,7 +97,7 @@ final class PartitionReplica {
             return executeAsLeader(request);
         }
         // A slow worker would take every leader for silent. It still claims a partition that stays without a leader.
-        boolean mayTakeOver = request.failover() && !env.client().isSlow(env.self());
+        boolean mayTakeOver = request.failover() && !env.client().health().isSlow(env.self());
         return mayTakeOver ? failOver(request, known) : reject(Rejected.notLeader(known));
     }
 
@@ -193,7 +193,7 @@ final class PartitionReplica {
     }
 
     private boolean isSpared() {
-        return hasConfig() && new QuorumSpace(env.client(), config()).spares(env.self());
+        return hasConfig() && new QuorumSpace(env.client().health(), config()).spares(env.self());
     }
 
     Optional<Leader> leader() {

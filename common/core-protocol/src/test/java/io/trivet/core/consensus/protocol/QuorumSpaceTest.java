@@ -5,18 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
-import io.vertx.core.Future;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class QuorumSpaceTest {
-    private record Replicas(List<String> states) implements ReplicaClient {
-        @Override
-        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
-            throw new UnsupportedOperationException();
-        }
-
+    private record Replicas(List<String> states) implements WorkerHealth {
         @Override
         public DiskLevel disk(int worker) {
             return hasDatabase(worker) ? DiskLevel.valueOf(states.get(worker)) : DiskLevel.OK;

@@ -10,6 +10,7 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
@@ -64,8 +65,13 @@ class DistantReplicasTest {
             }
 
             @Override
-            public RoundTrips roundTrips() {
-                return FROM_LEADER;
+            public WorkerHealth health() {
+                return new WorkerHealth() {
+                    @Override
+                    public RoundTrips roundTrips() {
+                        return FROM_LEADER;
+                    }
+                };
             }
         };
         ReplicaEnvironment env = ConsensusFixtures.environment(self, client, scheduler, ConsensusSettings.DEFAULT);

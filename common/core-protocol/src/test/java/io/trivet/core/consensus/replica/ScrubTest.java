@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.replica;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -53,7 +54,13 @@ final class ScrubTest {
     private long acceptMillis;
     private long pageMillis = PAGE_MILLIS;
 
-    private final class Network implements ReplicaClient {
+    private final class Network implements ReplicaClient, WorkerHealth {
+@Override
+public WorkerHealth health() {
+        return this;
+    }
+
+    
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
             if (worker == down) {
