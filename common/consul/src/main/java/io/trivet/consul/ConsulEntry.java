@@ -4,7 +4,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -118,7 +117,7 @@ record ConsulEntry(
 
     /** Only responses have raised indexes. Rows and the hashes of prefixes stay the same. */
     ConsulEntry shownIn(ClusterMap map) {
-        if (map.clusterVersion() < Release.THIRD_CLUSTER_VERSION) {
+        if (!map.hasThirdVersion()) {
             return this;
         }
         return new ConsulEntry(

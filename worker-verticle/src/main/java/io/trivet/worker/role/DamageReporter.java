@@ -45,7 +45,7 @@ final class DamageReporter {
                         .orElse("this worker"));
         if (damage.worker() == self.getAsInt()) {
             records.add(damage);
-        } else if (map.filter(known -> known.clusterVersion() >= Release.THIRD_CLUSTER_VERSION)
+        } else if (map.filter(ClusterMap::hasThirdVersion)
                 .isPresent()) {
             node.membership()
                     .directory()

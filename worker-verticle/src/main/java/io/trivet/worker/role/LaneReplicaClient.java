@@ -1,18 +1,15 @@
 package io.trivet.worker.role;
 
-import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaLatency;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.DiskLevel;
-import io.trivet.core.topology.RoundTrips;
-import io.trivet.core.upgrade.Release;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -74,11 +71,11 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     @Override
-    public int clusterVersion() {
+    public boolean hasThirdVersion() {
         return localReplicas
                 .flatMap(LaneReplicas::map)
-                .map(ClusterMap::clusterVersion)
-                .orElse(Release.NO_CLUSTER);
+                .filter(ClusterMap::hasThirdVersion)
+                .isPresent();
     }
 
     @Override

@@ -16,7 +16,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.listing.LaneKeyListing;
-import io.trivet.core.upgrade.Release;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
@@ -112,9 +112,7 @@ final class LaneRpcHandler implements RpcHandler {
     /** Release 1.1 would drop the whole batch. Without a response, its leader asks the other replicas. */
     private static Future<ReplicaResponse> unlessTooNew(LaneReplicas replicas, ReplicaResponse response) {
         boolean tooNew = response instanceof ReplicaResponse.Unreadable
-                && replicas.map()
-                        .filter(map -> map.clusterVersion() >= Release.THIRD_CLUSTER_VERSION)
-                        .isEmpty();
+                && replicas.map().filter(ClusterMap::hasThirdVersion).isEmpty();
         return tooNew ? Future.failedFuture("the row is damaged") : Future.succeededFuture(response);
     }
 

@@ -2,7 +2,6 @@ package io.trivet.worker.role;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
-import io.trivet.core.upgrade.Release;
 import io.trivet.scheduler.NodeClock;
 import io.trivet.transport.message.Impairments;
 import java.util.Optional;
@@ -32,7 +31,7 @@ final class WorkerImpairments {
 
     /** Release 1.1 would drop a heartbeat with impairments. */
     Impairments forHeartbeat(Optional<ClusterMap> map) {
-        return map.filter(known -> known.clusterVersion() >= Release.THIRD_CLUSTER_VERSION)
+        return map.filter(ClusterMap::hasThirdVersion)
                 .map(finalized -> current())
                 .orElse(Impairments.NONE);
     }

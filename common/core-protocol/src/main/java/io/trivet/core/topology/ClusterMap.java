@@ -87,6 +87,11 @@ public record ClusterMap(
         return header.clusterVersion;
     }
 
+    /** Whether all nodes understand the formats of release 1.2. */
+    public boolean hasThirdVersion() {
+        return clusterVersion() >= Release.THIRD_CLUSTER_VERSION;
+    }
+
     public UUID clusterId() {
         return header.clusterId;
     }

@@ -5,7 +5,6 @@ import static io.trivet.http.server.ProblemException.malformedParameter;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -34,7 +33,7 @@ public final class ScrubEndpoint {
 
     public Future<ApiResponse> step(ApiRequest request, boolean resolvesDoubts) {
         ClusterMap map = ClusterLookup.requireMap(backend.cluster());
-        if (map.clusterVersion() < Release.THIRD_CLUSTER_VERSION) {
+        if (!map.hasThirdVersion()) {
             throw new ProblemException(
                     ProblemType.UPGRADE_NOT_FINALIZED,
                     "The cluster cannot scrub on request yet. Nothing was changed. Run 'trivet upgrade finalize'.");

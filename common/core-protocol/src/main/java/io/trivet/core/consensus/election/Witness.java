@@ -8,7 +8,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -51,7 +50,7 @@ public final class Witness {
      */
     public boolean wasOnAllVoters(RowStamp stamp, PurgeWatermark watermark) {
         return !stamp.isAbove(watermark.highestStamp())
-                && proposer.env().client().clusterVersion() >= Release.THIRD_CLUSTER_VERSION;
+                && proposer.env().client().hasThirdVersion();
     }
 
     /** False if the leader is the only voter. */
@@ -70,7 +69,7 @@ public final class Witness {
         // Among distant voters, the nearest one answers first.
         boolean asksAll = nowMillis() < asksAllUntil
                 || client.isUnreachable(preferred)
-                || client.roundTrips().longestMillis() > 0;
+                || client.health().roundTrips().longestMillis() > 0;
         WorkerSet first = asksAll ? voters : WorkerSet.of(preferred);
         return RetryingRequest.firstResponse(listener ->
                 RetryingRequest.sendHedged(proposer, first, voters, request, (voter, response) -> {

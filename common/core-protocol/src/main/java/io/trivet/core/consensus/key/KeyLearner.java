@@ -64,7 +64,7 @@ final class KeyLearner {
         // The verification has skipped the keys in doubt.
         boolean ownRowIsChosen = leadership.wasVerified() && !cache.isInDoubt(queue.key());
         boolean hasWitness = proposer.witness().exists()
-                && leadership.env().client().clusterVersion() >= Release.THIRD_CLUSTER_VERSION;
+                && leadership.env().client().hasThirdVersion();
         return ownRowIsChosen && hasWitness ? readOwnRow() : readAllReplicas(ownRowIsChosen);
     }
 

@@ -15,7 +15,6 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -201,7 +200,7 @@ public final class KeyQueue {
 
     private void onBatchFailed(Throwable cause) {
         if (cause instanceof KeyInDoubtException) {
-            boolean understood = leadership.env().client().clusterVersion() >= Release.THIRD_CLUSTER_VERSION;
+            boolean understood = leadership.env().client().hasThirdVersion();
             Rejected rejected = Rejected.because(understood ? Reason.DAMAGED : Reason.DEADLINE_EXCEEDED);
             waiting.takeAll(any -> true).forEach(pending -> pending.respond(rejected));
         } else {

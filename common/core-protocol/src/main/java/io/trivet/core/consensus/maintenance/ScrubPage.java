@@ -93,7 +93,7 @@ final class ScrubPage {
 
     private Future<Void> readPage(int worker, Bytes from) {
         int limit = leadership.settings().limits().pageSize();
-        ReplicaRequest request = leadership.env().client().clusterVersion() >= Release.THIRD_CLUSTER_VERSION
+        ReplicaRequest request = leadership.env().client().hasThirdVersion()
                 ? new ReplicaRequest.CheckRange(proposer.partition(), proposer.ballot(), from, limit)
                 : new ReplicaRequest.ListKeys(
                         proposer.partition(), proposer.ballot(), new KeySelection.All(from), limit);

@@ -1,8 +1,5 @@
 package io.trivet.core.consensus.protocol;
 
-import io.trivet.core.topology.DiskLevel;
-import io.trivet.core.topology.RoundTrips;
-import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 
 /** Sends requests to the replicas of a partition, including the local replica. */
@@ -33,16 +30,12 @@ public interface ReplicaClient {
         return false;
     }
 
-    /** Returns the version whose requests all replicas understand. */
-    default int clusterVersion() {
-        return Release.THIRD_CLUSTER_VERSION;
+    /** Whether all nodes understand the formats of release 1.2. */
+    default boolean hasThirdVersion() {
+        return true;
     }
 
     default WorkerHealth health() {
         return WorkerHealth.ALL_HEALTHY;
-    }
-
-    default RoundTrips roundTrips() {
-        return health().roundTrips();
     }
 }

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.replica;
 
-import io.trivet.core.consensus.protocol.WorkerHealth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +13,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
@@ -21,7 +21,6 @@ import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,7 @@ final class ScrubTest {
     private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
     private final List<RowDamage> reports = new ArrayList<>();
     private ClusterMap map = ConsensusFixtures.map(1, PARTITIONS);
-    private int clusterVersion = Release.THIRD_CLUSTER_VERSION;
+    private boolean finalized = true;
     private int down;
     private int damagedPartition = -1;
     private int pages;
@@ -55,12 +54,11 @@ final class ScrubTest {
     private long pageMillis = PAGE_MILLIS;
 
     private final class Network implements ReplicaClient, WorkerHealth {
-@Override
-public WorkerHealth health() {
-        return this;
-    }
+        @Override
+        public WorkerHealth health() {
+            return this;
+        }
 
-    
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
             if (worker == down) {
@@ -84,8 +82,8 @@ public WorkerHealth health() {
         }
 
         @Override
-        public int clusterVersion() {
-            return clusterVersion;
+        public boolean hasThirdVersion() {
+            return finalized;
         }
     }
 
@@ -220,7 +218,7 @@ public WorkerHealth health() {
 
     @Test
     void comparesOnlyStampsBeforeTheFinalization() {
-        clusterVersion = Release.SECOND_CLUSTER_VERSION;
+        finalized = false;
         pages = 0;
         disks.get(3).damage(0, LAST, Optional.empty());
         damagedPartition = 0;
