@@ -21,6 +21,7 @@ public final class LogRateLimit extends Filter<ILoggingEvent> {
             "com.hazelcast.",
             "io.netty.",
             "io.vertx.",
+            "io.trivet.core.consensus.protocol.",
             "io.trivet.membership.HeartbeatFilter",
             "io.trivet.transport.cluster.ClusterBus",
             "io.trivet.transport.cluster.HazelcastMember",

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Remembers the damage in this worker's database, and the keys in doubt that it leads. Any thread may use it. */
+/** Remembers the damage in this worker's database. Any thread may use it. */
 public final class DamageRecords {
     /** The next leader repairs the partition at once. But a disk that has just lost a row may lose more. */
     static final long IMPAIRED_MILLIS = 600_000;
@@ -18,16 +18,18 @@ public final class DamageRecords {
     static final int MAX_ROWS = 10_000;
 
     private final LongSupplier nowMillis;
+    private final LongSupplier keysInDoubt;
     private final Map<Integer, Long> impairedUntil = new ConcurrentHashMap<>();
     private final Map<RowId, Long> damagedUntil = new ConcurrentHashMap<>();
     private final Map<RowId, Long> unrepairableUntil = new ConcurrentHashMap<>();
-    private final Set<RowId> inDoubt = ConcurrentHashMap.newKeySet();
+    
 
     /** The hash bounds the memory. A collision only lowers a count. */
     private record RowId(int partition, int keyHash) {}
 
-    DamageRecords(LongSupplier nowMillis) {
+    DamageRecords(LongSupplier nowMillis, LongSupplier keysInDoubt) {
         this.nowMillis = nowMillis;
+        this.keysInDoubt = keysInDoubt;
     }
 
     void add(RowDamage damage) {
@@ -52,32 +54,13 @@ public final class DamageRecords {
         }
     }
 
-    /** Returns whether no key was in doubt before. */
-    boolean addDoubt(int partition, Bytes key) {
-        int before = inDoubt.size();
-        if (before < MAX_ROWS) {
-            inDoubt.add(new RowId(partition, key.hashCode()));
-        }
-        return before == 0;
-    }
-
-    void removeDoubt(int partition, Bytes key) {
-        if (!inDoubt.isEmpty()) {
-            inDoubt.remove(new RowId(partition, key.hashCode()));
-        }
-    }
-
-    void removeDoubts(int partition) {
-        inDoubt.removeIf(row -> row.partition == partition);
-    }
-
     Set<Integer> impairedPartitions() {
         return Set.copyOf(unexpired(impairedUntil));
     }
 
     DamageReport report() {
         return new DamageReport(
-                unexpired(damagedUntil).size(), unexpired(unrepairableUntil).size(), inDoubt.size());
+                unexpired(damagedUntil).size(), unexpired(unrepairableUntil).size(), keysInDoubt.getAsLong());
     }
 
     private <T> Set<T> unexpired(Map<T, Long> entries) {

@@ -1,5 +1,8 @@
 package io.trivet.worker.role;
 
+import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.consensus.protocol.KeyInDoubtException;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
@@ -8,42 +11,34 @@ import io.trivet.node.ClusterNode;
 import io.trivet.transport.message.RpcRequest;
 import java.util.HashMap;
 import java.util.Map;
+import io.vertx.core.json.Json;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs damage, and passes it to the records of the damaged worker. Use it only on the main event loop. */
+/** Logs damage, and passes it to the records of the damaged worker. An instance runs on the main event loop. */
 final class DamageReporter {
-    private static final Logger LOG = LoggerFactory.getLogger(DamageReporter.class);
-    private static final long LOG_PAUSE_MILLIS = 60_000;
-    private static final long TIMEOUT_MILLIS = 5_000;
+    // LogRateLimit limits each of these loggers, so much damage cannot hide a key in doubt.
+private static final Logger LOG = LoggerFactory.getLogger(RowDamage.class);
+private static final Logger DOUBTS = LoggerFactory.getLogger(KeyInDoubtException.class);
+private static final long TIMEOUT_MILLIS = 5_000;
 
     private final ClusterNode node;
     private final DamageRecords records;
     private final IntSupplier self;
-    private final Map<Subject, Long> nextLogMillis = new HashMap<>();
-
-    private record Subject(int worker, RowDamage.Kind kind) {}
-
-    DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
+    
+DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
         this.node = node;
         this.records = records;
         this.self = self;
     }
 
-    DamageRecords records() {
-        return records;
-    }
-
     void report(RowDamage damage) {
         Optional<ClusterMap> map = node.membership().maps().newest();
-        log(
-                damage,
-                map.flatMap(known -> known.worker(damage.worker()))
-                        .map(WorkerInfo::name)
-                        .orElse("this worker"));
-        if (damage.worker() == self.getAsInt()) {
+        String worker = map.flatMap(known -> known.worker(damage.worker())).map(WorkerInfo::name).orElse("this worker");
+LOG.warn("The database of {} is damaged: {}. 'trivet status' counts further rows.", worker, describe(damage));
+if (damage.worker() == self.getAsInt()) {
             records.add(damage);
         } else if (map.filter(ClusterMap::hasThirdVersion)
                 .isPresent()) {
@@ -64,22 +59,22 @@ final class DamageReporter {
                 .onFailure(cause -> LOG.debug("Cannot report damage to {}: {}", address, cause.getMessage()));
     }
 
-    private void log(RowDamage damage, String worker) {
-        Subject subject = new Subject(damage.worker(), damage.kind());
-        long now = node.membership().loop().nowMillis();
-        if (now < nextLogMillis.getOrDefault(subject, now)) {
-            return;
-        }
-        nextLogMillis.put(subject, now + LOG_PAUSE_MILLIS);
-        String state = switch (damage.kind()) {
-            case WRONG -> "is missing or outdated. The leader repairs it. Check the disk";
-            case UNREADABLE -> "is unreadable. The leader tries to repair it. Check the disk";
-            case UNREPAIRABLE -> "cannot be repaired. Run 'trivet refill' on that worker";
-        };
-        LOG.warn(
-                "The database of {} is damaged: the row of the key {} {}. 'trivet status' counts further rows.",
-                worker,
-                LaneEvents.quote(damage.key()),
-                state);
-    }
+    static String describe(RowDamage damage) {
+String row = "the row of " + describe(damage.partition(), damage.key());
+return switch (damage.kind()) {
+case WRONG -> row + " is missing or outdated. The leader repairs it. Check the disk";
+case UNREADABLE -> row + " is unreadable. The leader tries to repair it. Check the disk";
+case UNREPAIRABLE -> row + " cannot be repaired. Run 'trivet refill' on that worker";
+};
+}
+
+/** Without the quoting, a key could forge a line of the log. */
+private static String describe(int partition, Bytes key) {
+return key.equals(PurgeWatermark.KEY) ? "the purge watermark of partition " + partition : "the key " + Json.encode(key.text());
+}
+
+static void logDoubt(int partition, Bytes key) {
+DOUBTS.error("Requests fail, because {} is in doubt: a replica is damaged, and too few others answer. "
++ "Start the workers that are down. If none can return, run 'trivet scrub --resolve'.", describe(partition, key));
+}
 }

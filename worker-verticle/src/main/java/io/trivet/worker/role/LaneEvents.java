@@ -9,7 +9,6 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.worker.store.connection.StoreException;
-import io.vertx.core.json.Json;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +24,6 @@ final class LaneEvents implements ConsensusListener {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
 
     private final Consumer<StoreException> fatalErrorHandler;
-    private final DamageRecords damageRecords;
     private final Consumer<RowDamage> damageHandler;
     private final Counters counters;
     private final WatchFeed watchFeed;
@@ -37,12 +35,10 @@ final class LaneEvents implements ConsensusListener {
     LaneEvents(
             Counters counters,
             WatchFeed watchFeed,
-            DamageRecords damageRecords,
             Consumer<RowDamage> damageHandler,
             Consumer<StoreException> fatalErrorHandler) {
         this.counters = counters;
         this.watchFeed = watchFeed;
-        this.damageRecords = damageRecords;
         this.damageHandler = damageHandler;
         this.fatalErrorHandler = fatalErrorHandler;
     }
@@ -110,7 +106,6 @@ final class LaneEvents implements ConsensusListener {
     public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
         led.remove(partition);
         syncedEpochs.remove(partition);
-        damageRecords.removeDoubts(partition);
         watchFeed.onLeadershipEnded(partition);
         LOG.debug("Stopped leading partition {}: {}", partition, reason);
     }
@@ -129,9 +124,6 @@ final class LaneEvents implements ConsensusListener {
     @Override
     public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
         watchFeed.onBallotRenewed(partition, to, kept);
-        if (!kept) {
-            damageRecords.removeDoubts(partition);
-        }
     }
 
     @Override
@@ -166,22 +158,7 @@ final class LaneEvents implements ConsensusListener {
 
     @Override
     public void onKeyInDoubt(int partition, Bytes key) {
-        if (damageRecords.addDoubt(partition, key)) {
-            LOG.error(
-                    "The key {} is in doubt: a replica is damaged, and too few others answer. Its requests fail. "
-                            + "Start the workers that are down. If none can return, run 'trivet scrub --resolve'.",
-                    quote(key));
-        }
-    }
-
-    @Override
-    public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
-        damageRecords.removeDoubt(partition, key);
-    }
-
-    /** A key could otherwise forge a line of the log. */
-    static String quote(Bytes key) {
-        return Json.encode(key.text());
+        DamageReporter.logDoubt(partition, key);
     }
 
     @Override

@@ -57,7 +57,6 @@ final class LaneGroup {
                         new LaneEvents(
                                 counters,
                                 new WatchFeed(loop, settings.watchLimits()),
-                                damage.records(),
                                 row -> main.execute(() -> damage.report(row)),
                                 failure -> main.execute(() -> fatalErrorHandler.accept(failure)))),
                 status -> main.execute(() -> updateLane(state, index, status)),

@@ -122,6 +122,9 @@ public final class LaneLoop {
                         .filter(each -> each.leadership().isVerified())
                         .count(),
                 leaders.stream().mapToInt(Leader::missedKeyCount).sum(),
+                leaders.stream()
+                        .mapToInt(each -> each.cache().keysInDoubt().size())
+                        .sum(),
                 lane.store().map(store -> store.stats()),
                 handler.drainSeenLineages());
     }

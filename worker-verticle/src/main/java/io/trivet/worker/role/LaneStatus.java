@@ -24,8 +24,9 @@ record LaneStatus(
         Map<Integer, Integer> syncedEpochs,
         int verifiedPartitions,
         int missedKeys,
+        int keysInDoubt,
         Optional<PostgresStore.Stats> storeStats,
         Map<UUID, DatabaseLineage> seenLineages) {
     static final LaneStatus NOT_STARTED = new LaneStatus(
-            Status.UNAVAILABLE, "the worker is starting", Map.of(), Map.of(), 0, 0, Optional.empty(), Map.of());
+            Status.UNAVAILABLE, "the worker is starting", Map.of(), Map.of(), 0, 0, 0, Optional.empty(), Map.of());
 }

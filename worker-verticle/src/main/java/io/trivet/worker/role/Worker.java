@@ -68,7 +68,9 @@ public final class Worker implements LineageSource {
         this.machine = machine;
         this.exit = exit;
         this.node = new ClusterNode(settings.node(), membership, this);
-        this.damage = new DamageRecords(scheduler::nowMillis);
+        this.damage = new DamageRecords(
+                scheduler::nowMillis,
+                () -> workerState.map(WorkerState::keysInDoubt).orElse(0));
         this.impairments = new WorkerImpairments(
                 scheduler.clock(), () -> membership.nodeList().isSlow(number), damage);
         this.lanes = new LaneGroup(

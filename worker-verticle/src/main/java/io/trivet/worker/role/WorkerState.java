@@ -134,6 +134,10 @@ public final class WorkerState {
         return laneStatuses.stream().mapToInt(LaneStatus::verifiedPartitions).sum();
     }
 
+    int keysInDoubt() {
+        return laneStatuses.stream().mapToInt(LaneStatus::keysInDoubt).sum();
+    }
+
     private int missedKeys() {
         return laneStatuses.stream().mapToInt(LaneStatus::missedKeys).sum();
     }

@@ -1,7 +1,6 @@
 package io.trivet.worker.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -23,7 +22,6 @@ import io.trivet.worker.store.connection.StoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,8 +35,7 @@ final class LaneEventsTest {
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
     private final WatchFeed watchFeed = new WatchFeed(new ForbiddenScheduler(), WatchFeed.Limits.DEFAULTS);
-    private final DamageRecords damage = new DamageRecords(() -> 0);
-    private final LaneEvents events = new LaneEvents(counters, watchFeed, damage, damage::add, stopped::add);
+    private final LaneEvents events = new LaneEvents(counters, watchFeed, damage -> {}, stopped::add);
 
     @BeforeEach
     void captureLog() {
@@ -120,19 +117,6 @@ final class LaneEventsTest {
         events.onBallotRenewed(3, BALLOT, next, true);
         events.onElected(3, next, change.withNextEpoch());
         assertEquals(Map.of(3, 4), events.syncedEpochs());
-    }
-
-    @Test
-    void countsAKeyInDoubtUntilItIsLearnedOrTheLeadershipEnds() {
-        Bytes key = Bytes.utf8("a\nb");
-        List.of(3, 3, 4, 5).forEach(partition -> events.onKeyInDoubt(partition, key));
-        assertEquals(3, damage.report().keysInDoubt());
-        assertEquals(1, lines.list.size());
-        assertTrue(lines.list.get(0).getFormattedMessage().contains("\"a\\nb\""));
-
-        events.onLearned(3, BALLOT, key, Optional.empty());
-        events.onLeadershipEnded(4, BALLOT, "over");
-        assertEquals(1, damage.report().keysInDoubt());
     }
 
     @Test

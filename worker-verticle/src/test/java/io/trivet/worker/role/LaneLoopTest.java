@@ -68,11 +68,6 @@ final class LaneLoopTest {
                 null,
                 new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 0), List.of(0L)),
                 settings.tuning(),
-                new LaneEvents(
-                        counters,
-                        new WatchFeed(own, settings.watchLimits()),
-                        new DamageRecords(own::nowMillis),
-                        damage -> {},
-                        failure -> {}));
+                new LaneEvents(counters, new WatchFeed(own, settings.watchLimits()), damage -> {}, failure -> {}));
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 final class WorkerImpairmentsTest {
     private long now;
-    private final DamageRecords damage = new DamageRecords(() -> now);
+    private final DamageRecords damage = new DamageRecords(() -> now, () -> 0);
     private final WorkerImpairments impairments =
             new WorkerImpairments(new NodeClock(() -> now, () -> now), () -> false, damage);
 

@@ -33,11 +33,18 @@ final class WorkerStateTest {
     private static LaneStatus report(Status state, String reason, int partition, Map<UUID, DatabaseLineage> seen) {
         PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 10L * partition, 0, 0, 0, 0);
         return new LaneStatus(
-                state, reason, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, Optional.of(stats), seen);
+                state, reason, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, 2, Optional.of(stats), seen);
     }
 
     private static LaneStatus healthy(int partition) {
         return report(Status.HEALTHY, "", partition, Map.of());
+    }
+
+    @Test
+    void addsUpTheKeysInDoubtOfAllLanes() {
+        workerState.updateLane(0, healthy(0));
+        workerState.updateLane(1, healthy(1));
+        assertEquals(4, workerState.keysInDoubt());
     }
 
     @Test

@@ -213,8 +213,11 @@ public final class KeyCache implements KeyQueue.Cache {
     public void setInDoubt(Bytes key, boolean inDoubt) {
         if (!inDoubt) {
             keysInDoubt.remove(key);
-        } else if (keysInDoubt.add(key) && keysInDoubt.size() > MAX_KEYS_IN_DOUBT) {
-            leadership.resign("too many keys are in doubt");
+        } else if (keysInDoubt.add(key)) {
+            leadership.env().listener().onKeyInDoubt(leadership.partition(), key);
+            if (keysInDoubt.size() > MAX_KEYS_IN_DOUBT) {
+                leadership.resign("too many keys are in doubt");
+            }
         }
     }
 

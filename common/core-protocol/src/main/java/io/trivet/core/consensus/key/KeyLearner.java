@@ -14,7 +14,6 @@ import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -50,11 +49,9 @@ final class KeyLearner {
     Future<Void> learn() {
         return read().andThen(result -> {
             context.memory().release(reservedBytes);
-            cache.setInDoubt(queue.key(), result.cause() instanceof KeyInDoubtException);
-            if (result.cause() instanceof KeyInDoubtException) {
-
-                leadership.env().listener().onKeyInDoubt(proposer.partition(), queue.key());
-            } else if (result.failed()) {
+            boolean inDoubt = result.cause() instanceof KeyInDoubtException;
+            cache.setInDoubt(queue.key(), inDoubt);
+            if (result.failed() && !inDoubt) {
                 leadership.resign("a key could not be loaded: " + result.cause().getMessage());
             }
         });
@@ -63,8 +60,8 @@ final class KeyLearner {
     private Future<Void> read() {
         // The verification has skipped the keys in doubt.
         boolean ownRowIsChosen = leadership.wasVerified() && !cache.isInDoubt(queue.key());
-        boolean hasWitness = proposer.witness().exists()
-                && leadership.env().client().hasThirdVersion();
+        boolean hasWitness =
+                proposer.witness().exists() && leadership.env().client().hasThirdVersion();
         return ownRowIsChosen && hasWitness ? readOwnRow() : readAllReplicas(ownRowIsChosen);
     }
 
