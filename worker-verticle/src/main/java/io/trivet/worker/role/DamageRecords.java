@@ -2,7 +2,6 @@ package io.trivet.worker.role;
 
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.consensus.protocol.RowDamage;
-import io.trivet.core.data.Bytes;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +21,6 @@ public final class DamageRecords {
     private final Map<Integer, Long> impairedUntil = new ConcurrentHashMap<>();
     private final Map<RowId, Long> damagedUntil = new ConcurrentHashMap<>();
     private final Map<RowId, Long> unrepairableUntil = new ConcurrentHashMap<>();
-    
 
     /** The hash bounds the memory. A collision only lowers a count. */
     private record RowId(int partition, int keyHash) {}
@@ -33,8 +31,7 @@ public final class DamageRecords {
     }
 
     void add(RowDamage damage) {
-        if (damage.kind() == RowDamage.Kind.UNREADABLE && damage.key().length() == 0) {
-            // A scan has met a bad page. It cannot name a row, so no repair follows.
+        if (damage.kind() == RowDamage.Kind.BAD_PAGE) {
             impairedUntil.put(damage.partition(), nowMillis.getAsLong() + KEEP_MILLIS);
             return;
         }

@@ -1,16 +1,13 @@
 package io.trivet.worker.role;
 
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.consensus.protocol.RowDamage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
-import io.trivet.core.upgrade.Release;
 import io.trivet.node.ClusterNode;
 import io.trivet.transport.message.RpcRequest;
-import java.util.HashMap;
-import java.util.Map;
 import io.vertx.core.json.Json;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -20,15 +17,15 @@ import org.slf4j.LoggerFactory;
 /** Logs damage, and passes it to the records of the damaged worker. An instance runs on the main event loop. */
 final class DamageReporter {
     // LogRateLimit limits each of these loggers, so much damage cannot hide a key in doubt.
-private static final Logger LOG = LoggerFactory.getLogger(RowDamage.class);
-private static final Logger DOUBTS = LoggerFactory.getLogger(KeyInDoubtException.class);
-private static final long TIMEOUT_MILLIS = 5_000;
+    private static final Logger LOG = LoggerFactory.getLogger(RowDamage.class);
+    private static final Logger DOUBTS = LoggerFactory.getLogger(KeyInDoubtException.class);
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private final ClusterNode node;
     private final DamageRecords records;
     private final IntSupplier self;
-    
-DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
+
+    DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
         this.node = node;
         this.records = records;
         this.self = self;
@@ -36,12 +33,13 @@ DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
 
     void report(RowDamage damage) {
         Optional<ClusterMap> map = node.membership().maps().newest();
-        String worker = map.flatMap(known -> known.worker(damage.worker())).map(WorkerInfo::name).orElse("this worker");
-LOG.warn("The database of {} is damaged: {}. 'trivet status' counts further rows.", worker, describe(damage));
-if (damage.worker() == self.getAsInt()) {
+        String worker = map.flatMap(known -> known.worker(damage.worker()))
+                .map(WorkerInfo::name)
+                .orElse("this worker");
+        LOG.warn("The database of {} is damaged: {}. 'trivet status' counts further rows.", worker, describe(damage));
+        if (damage.worker() == self.getAsInt()) {
             records.add(damage);
-        } else if (map.filter(ClusterMap::hasThirdVersion)
-                .isPresent()) {
+        } else if (map.filter(ClusterMap::hasThirdVersion).isPresent()) {
             node.membership()
                     .directory()
                     .laneAddress(damage.worker(), damage.partition())
@@ -60,21 +58,26 @@ if (damage.worker() == self.getAsInt()) {
     }
 
     static String describe(RowDamage damage) {
-String row = "the row of " + describe(damage.partition(), damage.key());
-return switch (damage.kind()) {
-case WRONG -> row + " is missing or outdated. The leader repairs it. Check the disk";
-case UNREADABLE -> row + " is unreadable. The leader tries to repair it. Check the disk";
-case UNREPAIRABLE -> row + " cannot be repaired. Run 'trivet refill' on that worker";
-};
-}
+        String row = "the row of " + describe(damage.partition(), damage.key());
+        return switch (damage.kind()) {
+            case WRONG -> row + " is missing or outdated. The leader repairs it. Check the disk";
+            case UNREADABLE -> row + " is unreadable. The leader tries to repair it. Check the disk";
+            case UNREPAIRABLE -> row + " cannot be repaired. Run 'trivet refill' on that worker";
+            case BAD_PAGE -> "a page of partition " + damage.partition() + " is unreadable. Run 'trivet scrub'";
+        };
+    }
 
-/** Without the quoting, a key could forge a line of the log. */
-private static String describe(int partition, Bytes key) {
-return key.equals(PurgeWatermark.KEY) ? "the purge watermark of partition " + partition : "the key " + Json.encode(key.text());
-}
+    /** Without the quoting, a key could forge a line of the log. */
+    private static String describe(int partition, Bytes key) {
+        return key.equals(PurgeWatermark.KEY)
+                ? "the purge watermark of partition " + partition
+                : "the key " + Json.encode(key.text());
+    }
 
-static void logDoubt(int partition, Bytes key) {
-DOUBTS.error("Requests fail, because {} is in doubt: a replica is damaged, and too few others answer. "
-+ "Start the workers that are down. If none can return, run 'trivet scrub --resolve'.", describe(partition, key));
-}
+    static void logDoubt(int partition, Bytes key) {
+        DOUBTS.error(
+                "Requests fail, because {} is in doubt: a replica is damaged, and too few others answer. "
+                        + "Start the workers that are down. If none can return, run 'trivet scrub --resolve'.",
+                describe(partition, key));
+    }
 }

@@ -272,8 +272,9 @@ final class Lane {
         }
 
         @Override
-        public void onUnreadableRow(int partition, Bytes key) {
-            onOwnDamage(partition, key, RowDamage.Kind.UNREADABLE);
+        public void onUnreadableRow(int partition, Optional<Bytes> key) {
+            RowDamage.Kind kind = key.isPresent() ? RowDamage.Kind.UNREADABLE : RowDamage.Kind.BAD_PAGE;
+            onOwnDamage(partition, key.orElse(Bytes.EMPTY), kind);
         }
 
         @Override

@@ -156,7 +156,7 @@ final class StoreQueries {
         return requireRowDamage
                 .query()
                 .execute(Tuple.of(((PgException) cause).getErrorMessage()))
-                .compose(confined -> Future.failedFuture(new UnreadableRowException(partition, Bytes.EMPTY)));
+                .compose(confined -> Future.failedFuture(new UnreadableRowException(partition, Optional.empty())));
     }
 
     /** Waits for the end of the turn, because many tasks that have nothing to do would overflow the stack. */
@@ -265,7 +265,7 @@ final class StoreQueries {
                 .submit(request)
                 .recover(cause -> {
                     if (!(cause instanceof UnreadableRowException row)
-                            || row.key().length() > 0) {
+                            || row.key().isPresent()) {
                         return Future.failedFuture(cause);
                     }
                     Function<Integer, Future<Void>> listAlone = partition ->

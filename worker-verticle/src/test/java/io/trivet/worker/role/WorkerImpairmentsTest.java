@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.upgrade.Release;
@@ -31,12 +32,13 @@ final class WorkerImpairmentsTest {
         report(7, "a", RowDamage.Kind.WRONG);
         report(8, "b", RowDamage.Kind.UNREPAIRABLE);
         report(8, "b", RowDamage.Kind.UNREADABLE);
-        report(9, "", RowDamage.Kind.UNREADABLE);
+        report(9, "", RowDamage.Kind.BAD_PAGE);
+        report(7, PurgeWatermark.KEY.text(), RowDamage.Kind.UNREADABLE);
         now = DamageRecords.IMPAIRED_MILLIS - 1;
         assertEquals(Set.of(7, 8, 9), impairments.current().damagedPartitions());
         now++;
         assertEquals(Set.of(8, 9), impairments.current().damagedPartitions());
-        assertEquals(new DamageReport(2, 1, 0), impairments.current().damage());
+        assertEquals(new DamageReport(3, 1, 0), impairments.current().damage());
         now = DamageRecords.KEEP_MILLIS;
         assertEquals(Impairments.NONE, impairments.current());
     }

@@ -107,7 +107,7 @@ class DamagedDatabaseIT {
         assertUnreadable("d", store.readStamp(P, Bytes.utf8("d")));
         assertEquals(new RowPage(List.of(row("a", 5)), true), await(store.readRange(P, Bytes.EMPTY, 10)));
         assertUnreadable("bär", store.readRange(P, Bytes.utf8("ba"), 10));
-        assertUnreadable("", store.list(List.of(P - 1, P, P + 1), Bytes.EMPTY, Bytes.EMPTY, 10));
+        assertUnreadable("unknown", store.list(List.of(P - 1, P, P + 1), Bytes.EMPTY, Bytes.EMPTY, 10));
         RangeDigest damaged = await(store.digest(P, Bytes.EMPTY, 10));
         assertEquals(healthy.last(), damaged.last());
         assertNotEquals(healthy, damaged);
@@ -397,7 +397,7 @@ class DamagedDatabaseIT {
     private static void assertUnreadable(String key, Future<?> query) {
         Throwable cause = await(query.transform(done -> Future.succeededFuture(done.cause())));
         UnreadableRowException row = assertInstanceOf(UnreadableRowException.class, cause);
-        assertEquals(Bytes.utf8(key), row.key());
+        assertEquals(key, row.key().map(Bytes::text).orElse("unknown"));
         assertEquals(P, row.partition());
     }
 

@@ -52,7 +52,7 @@ final class DamageMutants {
                     Scenario.KEY_IN_DOUBT,
                     in("Acceptor")
                             .replace(
-                                    "new ReplicaResponse.Unreadable(damaged.key())",
+                                    "new ReplicaResponse.Unreadable(damaged.key().orElseThrow())",
                                     "new ReplicaResponse.Rows(List.of(Optional.empty()))")),
             Mutant.of(
                     "D5: a damaged leader goes on listing its rows",

@@ -193,7 +193,8 @@ public final class Acceptor {
                 .map(page ->
                         new KeyPage(page.rows().stream().map(RowSummary::of).toList(), page.hasMore()))
                 .recover(cause -> cause instanceof UnreadableRowException damaged
-                        ? Future.succeededFuture(new KeyPage(List.of(RowSummary.unreadable(damaged.key())), true))
+                        ? Future.succeededFuture(new KeyPage(
+                                List.of(RowSummary.unreadable(damaged.key().orElseThrow())), true))
                         : Future.failedFuture(cause));
     }
 
@@ -203,7 +204,8 @@ public final class Acceptor {
 
     private static Future<ReplicaResponse> answerIfUnreadable(Throwable cause) {
         return cause instanceof UnreadableRowException damaged
-                ? Future.succeededFuture(new ReplicaResponse.Unreadable(damaged.key()))
+                ? Future.succeededFuture(
+                        new ReplicaResponse.Unreadable(damaged.key().orElseThrow()))
                 : Future.failedFuture(cause);
     }
 

@@ -34,7 +34,7 @@ public final class StallDetectingStorage implements ReplicaStorage {
         void onRecovered();
 
         /** A query has failed at this row, but the storage stays usable. */
-        default void onUnreadableRow(int partition, Bytes key) {}
+        default void onUnreadableRow(int partition, Optional<Bytes> key) {}
     }
 
     /** Large values make PostgreSQL create new files, which can take as long as a stall. */
