@@ -23,7 +23,8 @@ final class BackupCodec {
     private static final int RAISE_FENCING_FLOOR = 5;
 
     /** The index is the code on the wire. */
-    private static final List<Status> STATUSES = List.of(Status.DONE, Status.MORE, Status.NOT_NOW, Status.START_AGAIN);
+    private static final List<Status> STATUSES =
+            List.of(Status.DONE, Status.MORE, Status.NOT_NOW, Status.START_AGAIN, Status.IN_DOUBT);
 
     private BackupCodec() {}
 

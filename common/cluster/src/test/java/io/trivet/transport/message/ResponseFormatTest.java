@@ -42,6 +42,7 @@ import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,7 @@ final class ResponseFormatTest {
                 "executed.rejected.DAMAGED",
                 executed(OperationOutcome.Rejected.because(OperationOutcome.Reason.DAMAGED)));
         addThird("executed.rejected.DISK_FULL", executed(OperationOutcome.Rejected.DISK_FULL));
+        addThird("backup.IN_DOUBT", new RpcResponse.BackupPart(BackupResponse.of(BackupResponse.Status.IN_DOUBT)));
         file.verify(RpcResponse.class);
         third.verify();
         SampleFile second = new SampleFile(2, "responses");
@@ -139,7 +141,8 @@ final class ResponseFormatTest {
         file.addEach(
                 FORMAT,
                 "backup",
-                BackupResponse.Status.values(),
+                EnumSet.range(BackupResponse.Status.DONE, BackupResponse.Status.START_AGAIN)
+                        .toArray(BackupResponse.Status[]::new),
                 status -> new RpcResponse.BackupPart(
                         new BackupResponse(status, List.of(WITH_VALUE), List.of(OTHER_KEY), Map.of(KEY, INTENT))));
         file.addEach(FORMAT, "changes", Change.Kind.values(), ResponseFormatTest::changes);

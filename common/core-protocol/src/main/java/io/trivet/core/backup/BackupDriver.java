@@ -121,6 +121,10 @@ public final class BackupDriver {
         if (scheduler.nowMillis() - lastPageMillis < settings.patienceMillis()) {
             return Optional.empty();
         }
+        if (copies.stream().anyMatch(PartitionCopy::isInDoubt)) {
+            return Optional.of("A key is in doubt, because one of its replicas is damaged."
+                    + " Start the workers that are down. If none can return, run 'trivet scrub --resolve'.");
+        }
         long silent = copies.stream().filter(PartitionCopy::hasFailed).count();
         return Optional.of(
                 silent > 0

@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.vertx.core.Future;
 import java.util.Comparator;
@@ -47,9 +48,13 @@ public final class BackupRequestHandler {
             return respond(Status.DONE);
         }
         Optional<Leader> leader = replicas.get().flatMap(lane -> lane.activeLeader(request.partition()));
-        return leader.map(leading -> handle(request, leading))
-                .orElseGet(() -> respond(Status.NOT_NOW))
-                .otherwise(BackupResponse.of(Status.NOT_NOW));
+        return leader.map(leading -> handle(request, leading).recover(cause -> respond(statusOf(cause, leading))))
+                .orElseGet(() -> respond(Status.NOT_NOW));
+    }
+
+    private static Status statusOf(Throwable cause, Leader leader) {
+        boolean understood = leader.leadership().env().client().hasThirdVersion();
+        return understood && cause instanceof KeyInDoubtException ? Status.IN_DOUBT : Status.NOT_NOW;
     }
 
     private Future<BackupResponse> handle(BackupRequest request, Leader leader) {

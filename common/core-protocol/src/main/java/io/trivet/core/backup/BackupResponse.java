@@ -24,7 +24,9 @@ public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> 
         /** The worker is not a verified leader, or cannot take the request now. Repeat the request later. */
         NOT_NOW,
         /** The leader does not know all changes since the start, so the partition must be copied again. */
-        START_AGAIN
+        START_AGAIN,
+        /** Like {@link #NOT_NOW}, but a key in doubt is the reason. It needs cluster version 3. */
+        IN_DOUBT
     }
 
     public static BackupResponse of(Status status) {

@@ -28,6 +28,7 @@ final class PartitionCopy {
     private Bytes after = Bytes.EMPTY;
     private boolean copied;
     private boolean responsive;
+    private boolean inDoubt;
     private int restarts;
 
     PartitionCopy(
@@ -62,6 +63,7 @@ final class PartitionCopy {
                 after = page.values().get(page.values().size() - 1).key();
                 sink.copied(partition, page.values());
             }
+            inDoubt &= !page.isServed();
             copied = page.status() == Status.DONE;
             return page.status();
         });
@@ -94,6 +96,7 @@ final class PartitionCopy {
                 .otherwise(BackupResponse.of(Status.NOT_NOW))
                 .map(response -> {
                     responsive = response.isServed();
+                    inDoubt |= response.status() == Status.IN_DOUBT;
                     if (responsive) {
                         received = lastNumber;
                     } else if (response.status() == Status.START_AGAIN) {
@@ -127,6 +130,11 @@ final class PartitionCopy {
     /** Whether a leader has served the last request. */
     boolean isResponsive() {
         return responsive;
+    }
+
+    /** Whether a request has met a key in doubt since the last copied page. */
+    boolean isInDoubt() {
+        return inDoubt;
     }
 
     boolean hasFailed() {

@@ -68,6 +68,13 @@ final class BackupDriverTest implements BackupSink {
     }
 
     @Test
+    void namesAKeyInDoubtAlthoughItsLeaderServesTheOtherSteps() {
+        Future<BackupDriver.Result> result = run(request ->
+                request.step() instanceof Step.Copy && request.partition() == 3 ? Status.IN_DOUBT : Status.DONE);
+        assertTrue(result.cause().getMessage().startsWith("A key is in doubt"));
+    }
+
+    @Test
     void givesUpOnAPartitionThatKeepsFailingOver() {
         Future<BackupDriver.Result> result = run(request ->
                 request.step() instanceof Step.Check && request.partition() == 2 ? Status.START_AGAIN : Status.DONE);
