@@ -40,10 +40,6 @@ public record RunOptions(
         return new RunOptions(operations, watched, backedUp, transactions, sites, true, nodes, traced, digested);
     }
 
-    public RunOptions withNodes() {
-        return new RunOptions(operations, watched, backedUp, transactions, sites, upgrades, true, traced, digested);
-    }
-
     public RunOptions withTrace() {
         return new RunOptions(operations, watched, backedUp, transactions, sites, upgrades, nodes, true, digested);
     }

@@ -71,22 +71,6 @@ final class AntiEntropy {
         return ballot.isBelow(lastCompletedUnder);
     }
 
-    /** Finds out whether damage explains a difference that the leader has noticed when it loaded a key. */
-    Future<Void> checkSuspectKey() {
-        return missedWrites.takeSuspect().map(this::scrubOnAllVoters).orElseGet(Future::succeededFuture);
-    }
-
-    private Future<Void> scrubOnAllVoters(Bytes key) {
-        return FutureSequence.forEach(
-                leadership.config().voters().stream().boxed().toList(), voter -> {
-                    KeyRepair repair = repairs.apply(voter);
-                    // The scrub gets to an unavailable voter later.
-                    return repair.probe()
-                            .compose(available -> repair.scrub(key))
-                            .otherwiseEmpty();
-                });
-    }
-
     /** Probes first, so that an unavailable replica does not occupy the {@link ScanThrottle}. */
     private Future<Void> catchUp(int worker) {
         KeyRepair repair = repairs.apply(worker);

@@ -25,6 +25,7 @@ public final class LeaderMaintenance {
 
     private final Leadership leadership;
     private final KeyCache cache;
+    private final SentRows sent;
     private final ScanPacer pacer;
     private final IntFunction<KeyRepair> repairs;
     private final JoiningReplicaSync sync;
@@ -42,6 +43,7 @@ public final class LeaderMaintenance {
             Leadership leadership, KeyCache cache, SentRows sent, SharingCache sharing, ScanPacer pacer) {
         this.leadership = leadership;
         this.cache = cache;
+        this.sent = sent;
         this.pacer = pacer;
         this.repairs = worker -> new KeyRepair(leadership, cache, sent, worker);
         this.sync = new JoiningReplicaSync(leadership, cache, sent.keys(), repairs, pacer.syncs());
@@ -133,7 +135,8 @@ public final class LeaderMaintenance {
                 return repairFromMemory();
             }
             Future<Void> settled = settlingIsDue && upToDate ? settledRows.run(proposer) : Future.succeededFuture();
-            return settled.compose(done -> antiEntropy.checkSuspectKey())
+            return settled.compose(done ->
+                            sent.missed().takeSuspect().map(scrub::checkKey).orElseGet(Future::succeededFuture))
                     .compose(checked -> reloadSomeKeysInDoubt())
                     .compose(reloaded -> sweep.runIfDue());
         });

@@ -60,6 +60,12 @@ final class Scrub {
                         : Future.succeededFuture());
     }
 
+    /** Finds out whether damage explains a difference in this key. After a failure, a round gets to the key later. */
+    Future<Void> checkKey(Bytes key) {
+        ScrubPage page = pages.get();
+        return page.probe().compose(probed -> page.repair(key)).otherwiseEmpty();
+    }
+
     private boolean isItsTime() {
         return shiftedClockMillis() % PERIOD_MILLIS < WINDOW_MILLIS
                 && shiftedClockMillis() / PERIOD_MILLIS != scrubbedPeriod

@@ -11,7 +11,6 @@ import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +87,8 @@ final class ScrubPage {
     private long withoutDistance(long elapsedMillis) {
         WorkerSet asked = proposer.config().voters().minus(unchecked);
         return Math.max(
-                1, elapsedMillis - leadership.env().client().roundTrips().millisToAll(asked));
+                1,
+                elapsedMillis - leadership.env().client().health().roundTrips().millisToAll(asked));
     }
 
     private Future<Void> readPage(int worker, Bytes from) {
@@ -103,7 +103,7 @@ final class ScrubPage {
                 .mapEmpty();
     }
 
-    private Future<Void> repair(Bytes key) {
+    Future<Void> repair(Bytes key) {
         return FutureSequence.forEach(
                         repairs.keySet(),
                         worker -> unlessUnchecked(

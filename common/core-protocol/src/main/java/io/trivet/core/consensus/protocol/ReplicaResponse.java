@@ -72,11 +72,6 @@ public sealed interface ReplicaResponse {
     record RowPage(List<Row.Entry> rows, boolean hasMore) implements ReplicaResponse {
         /** A page ends once its values reach this size. */
         public static final int MAX_BYTES = 256 << 10;
-
-        /** Returns the key at which the next page starts. */
-        public Optional<Bytes> next() {
-            return hasMore ? Optional.of(rows.get(rows.size() - 1).key().successor()) : Optional.empty();
-        }
     }
 
     /** The argument for the next {@link ReplicaRequest.Settle}. */
