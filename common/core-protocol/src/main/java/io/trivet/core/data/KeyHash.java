@@ -73,7 +73,7 @@ public final class KeyHash {
         long hash = start;
         int at = from;
         for (; at + 8 <= to; at += 8) {
-            hash = Long.rotateLeft(hash ^ round(0, (long) LONGS.get(bytes, at)), 27) * PRIME_1 + PRIME_4;
+            hash = add(hash, (long) LONGS.get(bytes, at));
         }
         if (at + 4 <= to) {
             long four = (int) INTS.get(bytes, at) & 0xFFFF_FFFFL;
@@ -86,6 +86,11 @@ public final class KeyHash {
         return hash;
     }
 
+    /** The XXH64 step for eight trailing bytes. The result depends on the order of the calls. */
+    static long add(long hash, long value) {
+        return Long.rotateLeft(hash ^ round(0, value), 27) * PRIME_1 + PRIME_4;
+    }
+
     private static long round(long lane, long input) {
         return Long.rotateLeft(lane + input * PRIME_2, 31) * PRIME_1;
     }
@@ -94,7 +99,7 @@ public final class KeyHash {
         return (hash ^ round(0, lane)) * PRIME_1 + PRIME_4;
     }
 
-    private static long avalanche(long mixed) {
+    static long avalanche(long mixed) {
         long hash = (mixed ^ mixed >>> 33) * PRIME_2;
         hash = (hash ^ hash >>> 29) * PRIME_3;
         return hash ^ hash >>> 32;

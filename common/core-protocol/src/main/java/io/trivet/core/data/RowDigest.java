@@ -10,10 +10,6 @@ import java.nio.charset.StandardCharsets;
  * {@link KeyState}, leave it out of the hash while it has its default value.
  */
 public final class RowDigest {
-    private static final long PRIME_1 = 0x9E3779B185EBCA87L;
-    private static final long PRIME_2 = 0xC2B2AE3D27D4EB4FL;
-    private static final long PRIME_3 = 0x165667B19E3779F9L;
-    private static final long PRIME_4 = 0x85EBCA77C2B2AE63L;
 
     private RowDigest() {}
 
@@ -28,7 +24,8 @@ public final class RowDigest {
         hash = add(hash, content(state.content(), seed));
         hash = add(hash, clock(state.clock(), seed));
         hash = add(hash, recent(state.recent(), seed));
-        return avalanche(state.transactions().isEmpty() ? hash : add(hash, transactions(state.transactions(), seed)));
+        return KeyHash.avalanche(
+                state.transactions().isEmpty() ? hash : add(hash, transactions(state.transactions(), seed)));
     }
 
     private static long transactions(IntentAndDecisions transactions, long seed) {
@@ -103,15 +100,7 @@ public final class RowDigest {
         return add(add(hash, id.high()), id.low());
     }
 
-    /** The XXH64 step for eight trailing bytes. The result depends on the order of the calls. */
     private static long add(long hash, long value) {
-        long mixed = Long.rotateLeft(value * PRIME_2, 31) * PRIME_1;
-        return Long.rotateLeft(hash ^ mixed, 27) * PRIME_1 + PRIME_4;
-    }
-
-    private static long avalanche(long mixed) {
-        long hash = (mixed ^ mixed >>> 33) * PRIME_2;
-        hash = (hash ^ hash >>> 29) * PRIME_3;
-        return hash ^ hash >>> 32;
+        return KeyHash.add(hash, value);
     }
 }
