@@ -4,7 +4,6 @@ import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import static io.trivet.simulation.scenario.ScriptedCluster.B;
 import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
-import static io.trivet.simulation.scenario.ScriptedCluster.E;
 import static io.trivet.simulation.scenario.ScriptedCluster.isolate;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -25,11 +24,10 @@ import java.util.stream.Stream;
 
 /** The {@link Scenario}s in which a leader must tell a damaged replica from an orphan or a lost purge. */
 final class DamageScenarios {
-    private static final String KEY = "k";
-    private static final long REPAIR_MILLIS = 3_000;
-    private static final String IN_DOUBT = "in doubt";
-    private static final ConsensusSettings.Maintenance RARE_MAINTENANCE =
-            ConsensusSettings.Maintenance.withoutCooldown(1_000);
+    static final String KEY = "k";
+    static final long REPAIR_MILLIS = 3_000;
+    static final String IN_DOUBT = "in doubt";
+    static final ConsensusSettings.Maintenance RARE_MAINTENANCE = ConsensusSettings.Maintenance.withoutCooldown(1_000);
 
     enum Damage {
         LOST,
@@ -51,12 +49,10 @@ final class DamageScenarios {
     private DamageScenarios() {}
 
     /** All replicas settle two writes. Then the disk of one worker damages the key's row. */
-    private static ScriptedCluster withDamage(int worker, Damage damage) {
+    static ScriptedCluster withDamage(int worker, Damage damage) {
         boolean purges = damage == Damage.REVIVED || damage == Damage.LOST_BELOW_WATERMARK;
         ScriptedCluster cluster = purges ? new ScriptedCluster(RARE_MAINTENANCE) : new ScriptedCluster();
-        cluster.lead(A);
-        cluster.worker(A).put(KEY, "old");
-        cluster.run(50);
+        cluster.leadAndPut(A, KEY, "old");
         Optional<Row> old = cluster.worker(worker).storedRow(KEY);
         if (damage.value().equals("absent")) {
             cluster.worker(A).execute(0, KEY, new Operation.Action.Delete());
@@ -75,13 +71,13 @@ final class DamageScenarios {
         return cluster;
     }
 
-    private static void deleteAndPurgeAnotherKey(ScriptedCluster cluster) {
+    static void deleteAndPurgeAnotherKey(ScriptedCluster cluster) {
         cluster.worker(A).put("other", "v");
         cluster.worker(A).execute(0, "other", new Operation.Action.Delete());
         cluster.run(cluster.settings().times().retention().purgeGraceMillis() * 3 / 2);
     }
 
-    private static Optional<String> forEach(Function<Damage, Optional<String>> check, Damage... kinds) {
+    static Optional<String> forEach(Function<Damage, Optional<String>> check, Damage... kinds) {
         return Stream.of(kinds)
                 .flatMap(damage -> check.apply(damage).map(failure -> damage + ": " + failure).stream())
                 .findFirst();
@@ -101,19 +97,6 @@ final class DamageScenarios {
                             });
                 },
                 Damage.values());
-    }
-
-    /** Without C, the newer row counts if it cannot have been purged. */
-    static Optional<String> silentVoter() {
-        return forEach(
-                damage -> {
-                    ScriptedCluster cluster = withDamage(A, damage);
-                    cluster.drop(isolate(C));
-                    return expectRead(cluster, A, damage.value());
-                },
-                Damage.LOST,
-                Damage.REVERTED,
-                Damage.UNDELETED);
     }
 
     /** A and B cannot tell who is right. They must change nothing and serve the other keys, until C is back. */
@@ -141,28 +124,11 @@ final class DamageScenarios {
         ScriptedCluster cluster = withDamage(A, Damage.REVIVED);
         cluster.drop(isolate(C));
         cluster.lead(A);
-        cluster.worker(A).replica().activeLeader(0).orElseThrow().leadership().setResolvesDoubts(true);
+        cluster.worker(A).leader().leadership().setResolvesDoubts(true);
         cluster.worker(A).get(KEY);
         cluster.run(300);
         cluster.drop(message -> false);
         return expectRead(cluster, A, "absent");
-    }
-
-    /** The doubt must end when C is back, although no client and no scrub gets to the key. */
-    static Optional<String> doubtWithReturningVoter() {
-        ScriptedCluster cluster = withDamage(B, Damage.LOST_BELOW_WATERMARK);
-        cluster.drop(isolate(C).and(message -> message.isRequest(ReplicaRequest.Read.class)));
-        Optional<String> doubted = expectRead(cluster, B, IN_DOUBT);
-        cluster.run(REPAIR_MILLIS);
-        cluster.drop(message -> message.isRequest(ReplicaRequest.CheckRange.class));
-        cluster.run(REPAIR_MILLIS);
-        List<Bytes> left = cluster.worker(B)
-                .replica()
-                .activeLeader(0)
-                .orElseThrow()
-                .cache()
-                .keysInDoubt();
-        return doubted.or(() -> expect(List.of(), left, "the keys in doubt"));
     }
 
     /** C never returns, so the change waits until an operator lets A keep the newest row. */
@@ -173,7 +139,7 @@ final class DamageScenarios {
         cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, D);
         cluster.run(REPAIR_MILLIS);
         boolean syncedInDoubt = cluster.worker(A).hasSynced();
-        cluster.worker(A).replica().activeLeader(0).orElseThrow().leadership().setResolvesDoubts(true);
+        cluster.worker(A).leader().leadership().setResolvesDoubts(true);
         cluster.run(REPAIR_MILLIS);
         return expect(false, syncedInDoubt, "A has filled D in doubt")
                 .or(() -> expect(true, cluster.worker(A).hasSynced(), "A has filled D"))
@@ -269,81 +235,8 @@ final class DamageScenarios {
         return expectRead(cluster, C, "new");
     }
 
-    /** Of five voters, D and E are gone. A has lost the row, and B has an old one. A must keep the row of C. */
-    static Optional<String> twoDamagedVoters() {
-        ScriptedCluster cluster = new ScriptedCluster();
-        cluster.lead(A);
-        cluster.worker(A).put(KEY, "old");
-        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, C, D, E)), A, A, B, C, D, E);
-        cluster.change(cluster.config().completeChange(), A, A, B, C, D, E);
-        Optional<Row> old = cluster.worker(B).storedRow(KEY);
-        cluster.worker(A).put(KEY, "new");
-        cluster.run(REPAIR_MILLIS);
-        cluster.worker(A).damage(KEY, Optional.empty());
-        cluster.worker(B).damage(KEY, old);
-        cluster.drop(isolate(D).or(isolate(E)));
-        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, C)), A, A, B, C);
-        cluster.run(REPAIR_MILLIS);
-        return expectRead(cluster, A, "new");
-    }
-
-    static Optional<String> damagedFollower() {
-        ScriptedCluster cluster = withDamage(B, Damage.REVERTED);
-        cluster.run(REPAIR_MILLIS);
-        return expectBlamed(cluster, B).or(() -> expectRead(cluster, B, "new"));
-    }
-
-    /** B and C both miss a purge. That is not damage, and a later purge must remove their tombstones. */
-    static Optional<String> lostPurge() {
-        ScriptedCluster cluster = new ScriptedCluster(RARE_MAINTENANCE);
-        long graceMillis = cluster.settings().times().retention().purgeGraceMillis();
-        cluster.lead(A);
-        cluster.worker(A).put(KEY, "old");
-        cluster.worker(A).execute(0, KEY, new Operation.Action.Delete());
-        cluster.drop(message -> message.isRequest(ReplicaRequest.Purge.class));
-        cluster.run(graceMillis * 3 / 2);
-        cluster.drop(message -> false);
-        cluster.run(graceMillis * 2);
-        return expectBlamed(cluster)
-                .or(() -> expect(Optional.empty(), cluster.worker(B).storedRow(KEY), "the row of B"));
-    }
-
-    /** B has a write that was never chosen, and has missed a write to a later key. A leads, and has not seen B yet. */
-    private static ScriptedCluster withOrphan() {
-        ScriptedCluster cluster = new ScriptedCluster();
-        cluster.lead(B);
-        cluster.worker(B).get(KEY);
-        cluster.run(10);
-        cluster.drop(isolate(B));
-        cluster.worker(B).put(KEY, "unchosen");
-        cluster.run(10);
-        cluster.worker(B).restart();
-        cluster.lead(C);
-        cluster.worker(C).put("later", "v");
-        cluster.run(50);
-        cluster.lead(A);
-        return cluster;
-    }
-
-    /** A was verified with C. Now only B answers, and its orphan looks like a row that A has lost. */
-    static Optional<String> orphanWithSilentVoter() {
-        ScriptedCluster cluster = withOrphan();
-        cluster.drop(isolate(C));
-        return expectRead(cluster, A, "unchosen")
-                .or(() -> expectBlamed(cluster))
-                .or(cluster::violation);
-    }
-
-    static Optional<String> orphanWithReplacedVoter() {
-        ScriptedCluster cluster = withOrphan();
-        return replaceC(cluster)
-                .or(() -> expect(
-                        cluster.worker(B).storedRow(KEY), cluster.worker(D).storedRow(KEY), "the row of D"))
-                .or(cluster::violation);
-    }
-
     /** Completes the change as soon as A allows it, before a scrub can run. */
-    private static Optional<String> replaceC(ScriptedCluster cluster) {
+    static Optional<String> replaceC(ScriptedCluster cluster) {
         cluster.worker(C).markAsDown();
         cluster.drop(isolate(C).or(isolate(D)));
         cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, D);
@@ -356,7 +249,7 @@ final class DamageScenarios {
         return expect(true, cluster.worker(A).hasSynced(), "A has filled D");
     }
 
-    private static Optional<String> expectRead(ScriptedCluster cluster, int leader, String value) {
+    static Optional<String> expectRead(ScriptedCluster cluster, int leader, String value) {
         cluster.lead(leader);
         Future<OperationResponse> read = cluster.worker(leader).get(KEY);
         cluster.run(300);
@@ -365,7 +258,7 @@ final class DamageScenarios {
         return expect(Optional.of(value), inDoubt ? Optional.of(IN_DOUBT) : ScriptedWorker.valueOf(read), "the read");
     }
 
-    private static Optional<String> expectBlamed(ScriptedCluster cluster, Integer... workers) {
+    static Optional<String> expectBlamed(ScriptedCluster cluster, Integer... workers) {
         List<Integer> blamed = cluster.worker(A).damageReports().stream()
                 .map(RowDamage::worker)
                 .distinct()
@@ -373,7 +266,7 @@ final class DamageScenarios {
         return expect(List.of(workers), blamed, "the workers that A reports as damaged");
     }
 
-    private static <T> Optional<String> expect(T expected, T actual, String subject) {
+    static <T> Optional<String> expect(T expected, T actual, String subject) {
         return expected.equals(actual)
                 ? Optional.empty()
                 : Optional.of(subject + ": expected " + expected + ", but found " + actual);

@@ -22,9 +22,7 @@ final class DiskScenarios {
     /** B replaces A and applies a write. Then the disks fill, and the client's retries reach both leaders. */
     static Optional<String> retryOnFullDisks() {
         ScriptedCluster cluster = new ScriptedCluster();
-        cluster.lead(A);
-        cluster.worker(A).put("k", "old");
-        cluster.run(50);
+        cluster.leadAndPut(A, "k", "old");
         cluster.drop(ScriptedCluster.isolate(A));
         cluster.lead(B);
         OperationId id = OperationId.of(SimWallClock.START + cluster.time().now(), 0, 0);

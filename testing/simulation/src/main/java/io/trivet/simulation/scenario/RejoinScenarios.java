@@ -186,7 +186,7 @@ final class RejoinScenarios {
         }
 
         Site restore(int savedVersion, long floor) {
-            Leader partition = leader.replica().activeLeader(0).orElseThrow();
+            Leader partition = leader.leader();
             await(partition.cache().raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(floor)));
             plan = plan.afterRestore(savedVersion);
             return this;

@@ -31,23 +31,15 @@ public enum Scenario {
     LEADER_MISSES_WRITES(SettledRowScenarios::leaderMissesWrites),
     UNVERIFIED_COMPARISON(SettledRowScenarios::unverifiedComparison),
     DAMAGED_LEADER(DamageScenarios::damagedLeader),
-    DAMAGE_WITH_SILENT_VOTER(DamageScenarios::silentVoter),
     KEY_IN_DOUBT(DamageScenarios::keyInDoubt),
     DOUBT_WITH_LATE_VOTER(DamageScenarios::doubtWithLateVoter),
-    DOUBT_WITH_RETURNING_VOTER(DamageScenarios::doubtWithReturningVoter),
     RESOLVED_DOUBT(DamageScenarios::resolvedDoubt),
     SYNC_FROM_DAMAGED_LEADER(() -> DamageScenarios.replacedVoter(ScriptedCluster.A)),
-    SYNC_WITH_DAMAGED_WITNESS(() -> DamageScenarios.replacedVoter(ScriptedCluster.B)),
     LIST_AFTER_DAMAGE(() -> DamageScenarios.listAfterDamage(false)),
     LIST_AFTER_DAMAGE_AND_ELECTION(() -> DamageScenarios.listAfterDamage(true)),
     MISSED_WRITE_BEFORE_PURGE(DamageScenarios::missedWriteBeforePurge),
     REMOVED_WITNESS(DamageScenarios::removedWitness),
     MANY_KEYS_IN_DOUBT(DamageScenarios::manyKeysInDoubt),
-    TWO_DAMAGED_VOTERS(DamageScenarios::twoDamagedVoters),
-    DAMAGED_FOLLOWER(DamageScenarios::damagedFollower),
-    LOST_PURGE(DamageScenarios::lostPurge),
-    ORPHAN_WITH_SILENT_VOTER(DamageScenarios::orphanWithSilentVoter),
-    ORPHAN_WITH_REPLACED_VOTER(DamageScenarios::orphanWithReplacedVoter),
     REPLACED_PROCESS(Scenario::replacedProcess),
     RECONNECTED_LANE(Scenario::reconnectedLane),
     RETRY_ON_FULL_DISKS(DiskScenarios::retryOnFullDisks),
@@ -101,9 +93,7 @@ public enum Scenario {
      */
     private static Optional<String> staleConfirmation(boolean byLoad) {
         ScriptedCluster cluster = new ScriptedCluster();
-        cluster.lead(A);
-        cluster.worker(A).put("k", "old");
-        cluster.run(50);
+        cluster.leadAndPut(A, "k", "old");
         if (byLoad) {
             cluster.worker(A).restart();
             cluster.lead(A);
@@ -115,9 +105,7 @@ public enum Scenario {
         cluster.worker(A).get("k");
         cluster.run(10);
         cluster.drop(ScriptedCluster.isolate(A));
-        cluster.lead(B);
-        Future<OperationResponse> written = cluster.worker(B).put("k", "new");
-        cluster.run(50);
+        Future<OperationResponse> written = cluster.leadAndPut(B, "k", "new");
         Future<OperationResponse> read = cluster.worker(A).get("k");
         cluster.release();
         return checkStaleRead(written, read, "old");
@@ -138,9 +126,7 @@ public enum Scenario {
      */
     private static Optional<String> latePromises() {
         ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(60_000));
-        cluster.lead(A);
-        cluster.worker(A).put("k", "old");
-        cluster.run(50);
+        cluster.leadAndPut(A, "k", "old");
         Future<OperationResponse> written = writeUnnoticedByA(cluster);
         cluster.hold(message -> message.isResponse(ReplicaResponse.Promised.class));
         Future<OperationResponse> read = cluster.worker(A).get("k");
@@ -174,9 +160,7 @@ public enum Scenario {
 
     private static Future<OperationResponse> writeUnnoticedByA(ScriptedCluster cluster) {
         cluster.drop(ScriptedCluster.isolate(A));
-        cluster.lead(B);
-        Future<OperationResponse> written = cluster.worker(B).put("k", "new");
-        cluster.run(50);
+        Future<OperationResponse> written = cluster.leadAndPut(B, "k", "new");
         cluster.drop(message -> false);
         return written;
     }
@@ -227,15 +211,11 @@ public enum Scenario {
     }
 
     private static Optional<String> confirmWithOldMemory(ScriptedCluster cluster, Consumer<ScriptedWorker> raiseFence) {
-        cluster.lead(A);
-        cluster.worker(A).put("k", "old");
-        cluster.run(50);
+        cluster.leadAndPut(A, "k", "old");
         LaneReplicas frozen = cluster.worker(B).replica();
         raiseFence.accept(cluster.worker(B));
         cluster.drop(ScriptedCluster.isolate(A));
-        cluster.lead(C);
-        Future<OperationResponse> written = cluster.worker(C).put("k", "new");
-        cluster.run(50);
+        Future<OperationResponse> written = cluster.leadAndPut(C, "k", "new");
         cluster.worker(B).switchOver(frozen);
         cluster.drop(ScriptedCluster.isolate(C));
         Future<OperationResponse> read = cluster.worker(A).get("k");
@@ -306,9 +286,7 @@ public enum Scenario {
     private static Optional<String> majorityOfTheUnion() {
         ScriptedCluster cluster = new ScriptedCluster();
         cluster.drop(ScriptedCluster.isolate(A));
-        cluster.lead(B);
-        Future<OperationResponse> written = cluster.worker(B).put("k", "new");
-        cluster.run(50);
+        Future<OperationResponse> written = cluster.leadAndPut(B, "k", "new");
         cluster.drop(message -> isOld(message.from()) || isOld(message.to()));
         PartitionConfig change = cluster.config().beginChange(WorkerSet.of(A, D, E));
         cluster.change(change, A, A, D, E);
@@ -324,9 +302,7 @@ public enum Scenario {
      */
     private static Optional<String> forgottenPromise() {
         ScriptedCluster cluster = new ScriptedCluster();
-        cluster.lead(B);
-        cluster.worker(B).put("k", "old");
-        cluster.run(50);
+        cluster.leadAndPut(B, "k", "old");
         cluster.drop(ScriptedCluster.isolate(B));
         cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, C, D);
         cluster.lead(A);

@@ -1,6 +1,7 @@
 package io.trivet.simulation.scenario;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Ballot;
@@ -111,6 +112,13 @@ final class ScriptedCluster {
             worker(number).onMap(map);
         }
         run(300);
+    }
+
+    Future<OperationResponse> leadAndPut(int leader, String key, String value) {
+        lead(leader);
+        Future<OperationResponse> write = worker(leader).put(key, value);
+        run(50);
+        return write;
     }
 
     ClusterMap map() {

@@ -1,6 +1,6 @@
 package io.trivet.simulation.scenario;
 
-import io.trivet.core.consensus.protocol.WorkerHealth;
+import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
@@ -10,6 +10,7 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.RowDamage;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
@@ -89,6 +90,10 @@ final class ScriptedWorker {
 
     LaneReplicas replica() {
         return replica;
+    }
+
+    Leader leader() {
+        return replica.activeLeader(0).orElseThrow();
     }
 
     void onMap(ClusterMap map) {
@@ -218,12 +223,10 @@ final class ScriptedWorker {
     }
 
     private final class Client implements ReplicaClient, WorkerHealth {
-@Override
-public WorkerHealth health() {
-        return this;
-    }
-
-    
+        @Override
+        public WorkerHealth health() {
+            return this;
+        }
 
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {

@@ -46,7 +46,7 @@ class ReplicaChangeScenarioTest {
     /** A sync that waited forever for such a key would keep all other syncs of its lane waiting. */
     @Test
     void aKeyFailsToLoadOnceTheLeadershipHasEnded() {
-        Leader leader = cluster.worker(B).replica().activeLeader(0).orElseThrow();
+        Leader leader = cluster.worker(B).leader();
         leader.leadership().resign("the test says so");
 
         assertTrue(leader.cache().load(Bytes.utf8("k0")).failed());
