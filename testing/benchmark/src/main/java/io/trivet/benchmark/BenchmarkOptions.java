@@ -2,6 +2,7 @@ package io.trivet.benchmark;
 
 import static io.trivet.benchmark.tools.BenchArguments.checkRange;
 
+import io.trivet.benchmark.load.PrefixLoad;
 import io.trivet.benchmark.plan.BenchmarkPlan;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement.Subject;
@@ -29,7 +30,7 @@ import picocli.CommandLine.ScopeType;
                 same disk and are measured in turn. The report shows the median of the rounds. All processes and \
                 their data are removed afterwards.
 
-                Without options, all workloads run except mix. That takes about 45 minutes without Consul.
+                Without options, all workloads run except mix. That takes about 55 minutes without Consul.
         """, footer = """
                 %nRequires Linux and wrk. The programs etcd and consul are left out unless they are on the PATH.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
@@ -48,6 +49,9 @@ final class BenchmarkOptions {
             put, get: single operations on random keys, also with Consul and with Trivet's CONSUL_PORT;
             mix: half gets and half puts, on random keys;
             skewed: the same, but a few keys get most requests;
+            txn: transactions of 4 puts;
+            prefix, snapshot: lists of 10 keys, and the same as snapshots;
+            watch: the time from a put to one watcher, and to the last of 500;
             hot: increments of one key;
             lock: handovers of one lock, with the Java client and with jetcd;
             crud: gets, puts and deletes of 100,000 keys of mixed sizes;
@@ -63,7 +67,7 @@ final class BenchmarkOptions {
             names = "--connections",
             split = ",",
             paramLabel = "N",
-            description = "Connection counts, such as 64,256. They do not apply to batch, list and local.")
+            description = "Connection counts, such as 64,256. They do not apply to batch, list, watch and local.")
     private Set<Integer> connections = new LinkedHashSet<>();
 
     @Option(
@@ -111,7 +115,7 @@ final class BenchmarkOptions {
                     "--only takes a subset of " + String.join(",", NAMES) + ", not '" + String.join(",", only) + "'.");
         }
         connections.forEach(count -> checkRange("--connections", count, 1, 1_000));
-        keyCounts.forEach(count -> checkRange("--keys", count, 1, DataSet.MAX_KEYS));
+        keyCounts.forEach(count -> checkRange("--keys", count, PrefixLoad.KEYS_PER_PREFIX, DataSet.MAX_KEYS));
         checkRange("--seconds", seconds, 1, 600);
         checkRange("--warm-up", warmUpSeconds, 1, 600);
         checkRange("--rounds", rounds(), 1, 100);

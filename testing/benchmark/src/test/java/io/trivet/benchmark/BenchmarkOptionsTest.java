@@ -83,6 +83,7 @@ class BenchmarkOptionsTest {
                 "--connections 0",
                 "--connections 64,,256",
                 "--connections many",
+                "--keys 9",
                 "--keys 1000000001",
                 "--seconds",
                 "--rounds 0",

@@ -95,11 +95,7 @@ public record BulkLoad(BulkStore store, Measurement measurement, int round, Canc
     private <T> T await(Future<T> request, List<Long> micros) {
         cancellation.throwIfCancelled();
         long startNanos = System.nanoTime();
-        T response = BlockingWait.result(
-                measurement.toString(),
-                TIMEOUT,
-                request.recover(failure ->
-                        Future.failedFuture(new UserError(measurement + " failed: " + failure.getMessage()))));
+        T response = BlockingWait.described(measurement.toString(), TIMEOUT, request);
         micros.add((System.nanoTime() - startNanos) / 1_000);
         return response;
     }

@@ -37,7 +37,8 @@ public record BenchmarkPlan(List<Group> groups) {
                 case SKEWED, MIX -> dataSets().stream().flatMap(data -> combine(workload, data, WITH_ETCD));
                 case CRUD -> combine(workload, DataSet.CRUD, WITH_ETCD);
                 case BATCH, LIST -> combine(workload, DataSet.BULK, HTTP_APIS);
-                case HOT -> combine(workload, dataSets().get(0), HTTP_APIS);
+                case PREFIX, SNAPSHOT -> dataSets().stream().flatMap(data -> combine(workload, data, HTTP_APIS));
+                case HOT, TXN, WATCH -> combine(workload, dataSets().get(0), HTTP_APIS);
                 case LOCK -> combine(workload, dataSets().get(0), LIBRARIES);
                 case TRANSFER ->
                     Stream.of(DataSet.MANY_ACCOUNTS, DataSet.FEW_ACCOUNTS)
@@ -61,13 +62,16 @@ public record BenchmarkPlan(List<Group> groups) {
         }
 
         private List<Integer> connectionCounts(Workload workload, DataSet data) {
-            if (!connections.isEmpty() && !workload.isBulk()) {
+            if (!connections.isEmpty() && !workload.hasFixedConnections()) {
                 return connections;
             }
             return switch (workload) {
                 case PUT, GET ->
                     data.equals(dataSets().get(0)) ? List.of(1, CONNECTIONS, 256) : List.of(CONNECTIONS, 256);
                 case SKEWED -> List.of(CONNECTIONS, 256);
+                case PREFIX -> List.of(1, 32);
+                case SNAPSHOT, TXN -> List.of(32);
+                case WATCH -> List.of(1, 500);
                 case LOCK -> List.of(4, CONNECTIONS);
                 case BATCH, LIST -> List.of(1);
                 case MIX, CRUD, HOT, TRANSFER -> List.of(CONNECTIONS);

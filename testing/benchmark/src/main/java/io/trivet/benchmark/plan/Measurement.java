@@ -66,6 +66,10 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         CRUD("50 % get, 40 % put, 10 % delete"),
         BATCH("keys put in batches of 1,000"),
         LIST("keys listed in pages of 1,000"),
+        TXN("transaction of 4 puts"),
+        PREFIX("list of 10 keys"),
+        SNAPSHOT("snapshot of 10 keys"),
+        WATCH("from a put to the last watcher"),
         HOT("increment of one key"),
         LOCK("handovers of one lock"),
         TRANSFER("transfer between two accounts");
@@ -100,8 +104,8 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
             return this == CRUD ? 10 : 0;
         }
 
-        public boolean isBulk() {
-            return this == BATCH || this == LIST;
+        boolean hasFixedConnections() {
+            return this == BATCH || this == LIST || this == WATCH;
         }
     }
 }

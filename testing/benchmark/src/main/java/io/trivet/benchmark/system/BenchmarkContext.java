@@ -7,12 +7,18 @@ import io.trivet.benchmark.plan.Measurement;
 import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.PostgresAccess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.RequestOptions;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
@@ -59,9 +65,16 @@ public record BenchmarkContext(
 
     /** Blocks for the result. Every failure becomes a {@link UserError} that names the activity. */
     public <T> T await(String activity, Duration timeout, Future<T> future) {
-        Future<T> described = future.recover(
-                failure -> Future.failedFuture(new UserError(activity + " failed: " + failure.getMessage())));
-        return BlockingWait.result(activity, timeout, described);
+        return BlockingWait.described(activity, timeout, future);
+    }
+
+    /** Returns a paused response. It sends from the event loop, so that no data arrives before the pause. */
+    Future<HttpClientResponse> openStream(HttpMethod method, int port, String path, Buffer body) {
+        RequestOptions options = new RequestOptions().setMethod(method).setAbsoluteURI(LocalPorts.url(port) + path);
+        return Future.future(opened -> vertx.runOnContext(ignored -> http.send(options, body)
+                .expecting(HttpResponseExpectation.SC_OK)
+                .map(HttpClientResponse::pause)
+                .onComplete(opened)));
     }
 
     /** Polls until a GET of the path succeeds on every port. Returns false after the timeout. */

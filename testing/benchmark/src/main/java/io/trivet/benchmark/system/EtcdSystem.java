@@ -5,28 +5,30 @@ import static io.trivet.benchmark.tools.Base64Text.encoded;
 
 import io.etcd.jetcd.Client;
 import io.trivet.benchmark.load.BulkLoad;
-import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.EtcdGrpcLoad;
 import io.trivet.benchmark.load.EtcdNumbers;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LockLoad;
+import io.trivet.benchmark.load.PrefixLoad;
 import io.trivet.benchmark.load.TransferLoad;
+import io.trivet.benchmark.load.WatchLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.plan.Measurement.Subject;
-import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.tools.RaftProduct;
 import io.trivet.local.tools.LocalPorts;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
 /** An etcd cluster with default timing. */
-public final class EtcdSystem extends RaftSystem implements BulkStore {
+public final class EtcdSystem extends RaftSystem implements PrefixLoad.PrefixStore, WatchLoad.WatchStore {
     /** By default, etcd rejects writes beyond 2 GB, and transactions with more than 128 operations. */
     private static final String[] OPTIONS = {
         "--log-level=warn", "--quota-backend-bytes=" + (8L << 30), "--max-txn-ops=" + BulkLoad.KEYS_PER_REQUEST
@@ -43,26 +45,27 @@ public final class EtcdSystem extends RaftSystem implements BulkStore {
 
     @Override
     public Load createLoad(Measurement measurement, int round) {
-        if (measurement.workload().isBulk()) {
-            return new BulkLoad(this, measurement, round, context.cancellation());
-        }
-        if (measurement.workload() == Workload.LOCK) {
-            return new LockLoad(
-                    number -> LockLoad.of(clients.get((round + number) % clients.size())),
-                    measurement.connections(),
-                    context.cancellation());
-        }
         EtcdNumbers numbers = new EtcdNumbers(context.http());
-        if (measurement.workload() == Workload.TRANSFER) {
-            return new TransferLoad(numbers, ports, measurement, context.cancellation());
-        }
-        if (measurement.workload() == Workload.HOT) {
-            return new HotKeyLoad(numbers, ports, measurement.connections(), context.cancellation());
-        }
-        return measurement.subject() == Subject.ETCD
-                ? context.wrk(measurement, "etcd", ports, round)
-                : new EtcdGrpcLoad(
-                        clients.stream().map(Client::getKVClient).toList(), measurement, round, context.cancellation());
+        return switch (measurement.workload()) {
+            case BATCH, LIST -> new BulkLoad(this, measurement, round, context.cancellation());
+            case TXN, PREFIX, SNAPSHOT -> new PrefixLoad(this, measurement, round, context.cancellation());
+            case WATCH -> new WatchLoad(this, measurement, round, context.cancellation());
+            case TRANSFER -> new TransferLoad(numbers, ports, measurement, context.cancellation());
+            case HOT -> new HotKeyLoad(numbers, ports, measurement.connections(), context.cancellation());
+            case LOCK ->
+                new LockLoad(
+                        number -> LockLoad.of(clients.get((round + number) % clients.size())),
+                        measurement.connections(),
+                        context.cancellation());
+            case PUT, GET, SKEWED, MIX, CRUD ->
+                measurement.subject() == Subject.ETCD
+                        ? context.wrk(measurement, "etcd", ports, round)
+                        : new EtcdGrpcLoad(
+                                clients.stream().map(Client::getKVClient).toList(),
+                                measurement,
+                                round,
+                                context.cancellation());
+        };
     }
 
     @Override
@@ -94,6 +97,28 @@ public final class EtcdSystem extends RaftSystem implements BulkStore {
             return new ListedKeys(
                     keys, page.getBoolean("more", false) ? Optional.of(keys.get(keys.size() - 1)) : Optional.empty());
         });
+    }
+
+    @Override
+    public Future<ListedKeys> snapshot(int node, String prefix) {
+        return list(node, prefix, Optional.empty());
+    }
+
+    @Override
+    public Future<?> writeAtomically(int node, List<String> keys, String value) {
+        return write(node, keys, value);
+    }
+
+    @Override
+    public Future<?> put(int node, String key, String value) {
+        return call(node, "/v3/kv/put", JsonObject.of("key", encoded(key), "value", encoded(value)));
+    }
+
+    @Override
+    public Future<HttpClientResponse> watch(int node, String prefix) {
+        JsonObject range = JsonObject.of("key", encoded(prefix), "range_end", encoded(prefix + "~"));
+        JsonObject request = JsonObject.of("create_request", range);
+        return context.openStream(HttpMethod.POST, ports.get(node % ports.size()), "/v3/watch", request.toBuffer());
     }
 
     private Future<JsonObject> call(int node, String path, JsonObject content) {

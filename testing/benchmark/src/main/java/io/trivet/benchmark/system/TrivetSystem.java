@@ -1,17 +1,17 @@
 package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.load.BulkLoad;
-import io.trivet.benchmark.load.BulkLoad.BulkStore;
 import io.trivet.benchmark.load.BulkLoad.ListedKeys;
 import io.trivet.benchmark.load.HotKeyLoad;
 import io.trivet.benchmark.load.JavaClientLoad;
 import io.trivet.benchmark.load.Load;
 import io.trivet.benchmark.load.LockLoad;
+import io.trivet.benchmark.load.PrefixLoad;
 import io.trivet.benchmark.load.TransferLoad;
 import io.trivet.benchmark.load.TrivetNumbers;
+import io.trivet.benchmark.load.WatchLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
-import io.trivet.benchmark.plan.Measurement.Workload;
 import io.trivet.benchmark.system.ProcessStatistics.ProcessKind;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
@@ -19,6 +19,9 @@ import io.trivet.local.tools.LocalPorts;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -29,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A Trivet cluster, in which each worker has its own PostgreSQL. Workers are numbered from 1. */
-public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
+public abstract class TrivetSystem implements SystemUnderTest, PrefixLoad.PrefixStore, WatchLoad.WatchStore {
 
     private static final int MAX_BATCH_SIZE = 500;
     static final int CONSUL_PORT_OFFSET = 60;
@@ -78,25 +81,26 @@ public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
 
     @Override
     public Load createLoad(Measurement measurement, int round) {
-        if (measurement.workload().isBulk()) {
-            return new BulkLoad(this, measurement, round, context.cancellation());
-        }
         TrivetNumbers numbers = new TrivetNumbers(context.http());
-        if (measurement.workload() == Workload.TRANSFER) {
-            return new TransferLoad(numbers, workerPorts(), measurement, context.cancellation());
-        }
-        if (measurement.workload() == Workload.LOCK) {
-            return new LockLoad(number -> LockLoad.of(client()), measurement.connections(), context.cancellation());
-        }
-        if (measurement.subject() == Measurement.Subject.TRIVET_CLIENT) {
-            return new JavaClientLoad(client(), measurement, context.cancellation());
-        }
-        if (measurement.subject() == Measurement.Subject.TRIVET_CONSUL) {
-            return context.wrk(measurement, "consul", eachWorker(number -> port + CONSUL_PORT_OFFSET + number), round);
-        }
-        return measurement.workload() == Workload.HOT
-                ? new HotKeyLoad(numbers, workerPorts(), measurement.connections(), context.cancellation())
-                : context.wrk(measurement, "trivet", workerPorts(), round);
+        return switch (measurement.workload()) {
+            case BATCH, LIST -> new BulkLoad(this, measurement, round, context.cancellation());
+            case TXN, PREFIX, SNAPSHOT -> new PrefixLoad(this, measurement, round, context.cancellation());
+            case WATCH -> new WatchLoad(this, measurement, round, context.cancellation());
+            case TRANSFER -> new TransferLoad(numbers, workerPorts(), measurement, context.cancellation());
+            case HOT -> new HotKeyLoad(numbers, workerPorts(), measurement.connections(), context.cancellation());
+            case LOCK ->
+                new LockLoad(number -> LockLoad.of(client()), measurement.connections(), context.cancellation());
+            case PUT, GET, SKEWED, MIX, CRUD -> singleKeyLoad(measurement, round);
+        };
+    }
+
+    private Load singleKeyLoad(Measurement measurement, int round) {
+        return switch (measurement.subject()) {
+            case TRIVET_CLIENT -> new JavaClientLoad(client(), measurement, context.cancellation());
+            case TRIVET_CONSUL ->
+                context.wrk(measurement, "consul", eachWorker(number -> port + CONSUL_PORT_OFFSET + number), round);
+            default -> context.wrk(measurement, "trivet", workerPorts(), round);
+        };
     }
 
     @Override
@@ -106,13 +110,22 @@ public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
 
     @Override
     public Future<?> write(int node, List<String> keys, String value) {
+        return putAll(node, "/v1/batch", keys, value);
+    }
+
+    @Override
+    public Future<?> writeAtomically(int node, List<String> keys, String value) {
+        return putAll(node, "/v1/txn", keys, value);
+    }
+
+    private Future<?> putAll(int node, String path, List<String> keys, String value) {
         JsonArray operations = new JsonArray();
         JsonObject content = new JsonObject().put("text", value);
         keys.forEach(key ->
                 operations.add(new JsonObject().put("op", "put").put("key", key).put("value", content)));
         JsonObject request = new JsonObject().put("operations", operations);
         return context.http()
-                .post(workerPorts().get(node % workers), "/v1/batch", request.toBuffer())
+                .post(workerPorts().get(node % workers), path, request.toBuffer())
                 .compose(response -> {
                     long stored = response.isOk() ? countSuccesses(response.json()) : 0;
                     return stored == keys.size()
@@ -131,14 +144,36 @@ public abstract class TrivetSystem implements SystemUnderTest, BulkStore {
 
     @Override
     public Future<ListedKeys> list(int node, String prefix, Optional<String> after) {
-        String path = "/v1/kv?values=true&limit=" + BulkLoad.KEYS_PER_REQUEST + "&prefix=" + prefix
-                + after.map(key -> "&after=" + key).orElse("");
+        String start = after.map(key -> "&after=" + key).orElse("");
+        return readPage(node, prefix, "&limit=" + BulkLoad.KEYS_PER_REQUEST + start);
+    }
+
+    @Override
+    public Future<ListedKeys> snapshot(int node, String prefix) {
+        return readPage(node, prefix, "&consistency=snapshot");
+    }
+
+    private Future<ListedKeys> readPage(int node, String prefix, String options) {
+        String path = "/v1/kv?values=true&prefix=" + prefix + options;
         return context.http().getJson(workerPorts().get(node % workers), path).map(page -> {
             List<String> keys = page.getJsonArray("keys").stream()
                     .map(entry -> ((JsonObject) entry).getString("key"))
                     .toList();
             return new ListedKeys(keys, Optional.ofNullable(page.getString("next")));
         });
+    }
+
+    @Override
+    public Future<?> put(int node, String key, String value) {
+        return context.http()
+                .put(workerPorts().get(node % workers), "/v1/kv/" + key, Buffer.buffer(value))
+                .expecting(response -> response.isOk());
+    }
+
+    @Override
+    public Future<HttpClientResponse> watch(int node, String prefix) {
+        String path = "/v1/watch?values=true&prefix=" + prefix;
+        return context.openStream(HttpMethod.GET, workerPorts().get(node % workers), path, Buffer.buffer());
     }
 
     @Override

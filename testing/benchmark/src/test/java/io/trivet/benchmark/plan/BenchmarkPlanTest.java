@@ -44,6 +44,15 @@ class BenchmarkPlanTest {
     }
 
     @Test
+    void smallListsAlsoRunBesideManyKeys() {
+        List<Workload> onLargest = plan("txn", "prefix", "snapshot", "watch").groups().get(1).measurements().stream()
+                .map(Measurement::workload)
+                .distinct()
+                .toList();
+        assertEquals(List.of(Workload.PREFIX, Workload.SNAPSHOT), onLargest);
+    }
+
+    @Test
     void getsAndPutsShareOneWarmUp() {
         List<Workload> warmUps = plan("put", "get", "skewed", "hot").groups().get(0).measurements().stream()
                 .map(measurement -> measurement.warmUp().workload())

@@ -10,6 +10,13 @@ import java.util.concurrent.TimeoutException;
 public final class BlockingWait {
     private BlockingWait() {}
 
+    /** Returns the future's result. Every failure becomes a {@link UserError} that names the activity. */
+    public static <T> T described(String activity, Duration timeout, Future<T> future) {
+        Future<T> described = future.recover(
+                failure -> Future.failedFuture(new UserError(activity + " failed: " + failure.getMessage())));
+        return result(activity, timeout, described);
+    }
+
     /**
      * Returns the future's result. Rethrows a runtime exception, and turns any other failure into a {@link UserError}.
      *
