@@ -25,6 +25,9 @@ public interface TrivetAdmin {
     /** Checks the cluster as {@code trivet doctor} does. This takes up to two seconds, and changes nothing. */
     Future<JsonObject> diagnosis();
 
+    /** Returns the recent load that {@code trivet top} shows. This takes up to two seconds. */
+    Future<JsonObject> activity();
+
     /** Returns one node's settings, metrics and threads. To choose it, set one address and {@code loadBalancer}. */
     Future<JsonObject> report();
 

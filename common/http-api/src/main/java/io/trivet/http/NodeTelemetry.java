@@ -1,5 +1,9 @@
 package io.trivet.http;
 
+import java.util.function.Consumer;
+import io.trivet.http.backend.FinishedRequest;
+import java.util.function.Function;
+import io.trivet.auth.User;
 import io.micrometer.core.instrument.Timer;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.telemetry.HealthCheckRegistry;
@@ -22,17 +26,21 @@ public final class NodeTelemetry implements TelemetrySource {
     private final Metrics metrics;
     private final Supplier<Future<JsonObject>> diagnosis;
     private final Supplier<Future<JsonObject>> description;
+    private final Consumer<FinishedRequest> recorder;
+    private final Function<User, Future<JsonObject>> activity;
     private final Map<RequestLabels, Timer> timers = new ConcurrentHashMap<>();
 
     public NodeTelemetry(
             HealthCheckRegistry health,
             Metrics metrics,
             Supplier<Future<JsonObject>> diagnosis,
-            Supplier<Future<JsonObject>> description) {
+            Supplier<Future<JsonObject>> description, Consumer<FinishedRequest> recorder, Function<User, Future<JsonObject>> activity) {
         this.health = health;
         this.metrics = metrics;
         this.diagnosis = diagnosis;
         this.description = description;
+        this.recorder = recorder;
+        this.activity = activity;
     }
 
     private record RequestLabels(String route, String method, int status) {}
@@ -63,6 +71,16 @@ public final class NodeTelemetry implements TelemetrySource {
         String methodLabel = METHODS.contains(method) ? method : "other";
         timers.computeIfAbsent(new RequestLabels(route, methodLabel, status), this::timer)
                 .record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void recordActivity(FinishedRequest request) {
+        recorder.accept(request);
+    }
+
+    @Override
+    public Future<JsonObject> activity(User reader) {
+        return activity.apply(reader);
     }
 
     @Override

@@ -384,6 +384,7 @@ paths:
                 required: [count]
                 properties:
                   count: { type: integer, format: int64 }
+                  bytes: { type: integer, format: int64, description: The size of these keys and their values }
                   next: { $ref: '#/components/schemas/Next' }
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/NotFinalized' }
@@ -1065,6 +1066,20 @@ paths:
                     version: 1.2.0-SNAPSHOT
                     map_version: 3
         '503': { $ref: '#/components/responses/NotDone' }
+  /v1/activity:
+    get:
+      tags: [cluster]
+      operationId: activity
+      summary: Show the recent load
+      description: >-
+        The node asks all other nodes, and waits up to 2 s for them. It reuses their answers for 1 s.
+        You see only the keys that you may read. Only operators see addresses and other users.
+      responses:
+        '200':
+          description: The load of the last minute, and a series for the last 15 minutes
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Activity' }
   /v1/diagnosis:
     get:
       tags: [cluster]
@@ -2874,6 +2889,79 @@ components:
           type: integer
           description: The cluster map created by the last `/v1/recover`; absent if there was none
         nodes: { type: array, items: { $ref: '#/components/schemas/Node' } }
+    Activity:
+      type: object
+      required: [answered_by, missing, findings, total, keys, prefixes, users, addresses, nodes, step_seconds, series]
+      properties:
+        answered_by: { type: string }
+        missing:
+          type: array
+          description: The nodes whose requests are not counted
+          items:
+            type: object
+            properties:
+              node: { type: string }
+              reason: { type: string }
+        findings:
+          type: array
+          items:
+            type: object
+            properties:
+              kind: { type: string, enum: [slow_node, slow_disk] }
+              node: { type: string }
+              description: { type: string }
+        total: { $ref: '#/components/schemas/RequestLoad' }
+        keys: { type: array, items: { $ref: '#/components/schemas/RequestLoad' } }
+        prefixes: { type: array, items: { $ref: '#/components/schemas/RequestLoad' } }
+        users: { type: array, items: { $ref: '#/components/schemas/RequestLoad' } }
+        addresses: { type: array, items: { $ref: '#/components/schemas/RequestLoad' } }
+        nodes:
+          type: array
+          items:
+            allOf:
+              - $ref: '#/components/schemas/RequestRates'
+              - type: object
+                properties:
+                  name: { type: string }
+                  cpu_percent: { type: integer, description: 100 is one core. PostgreSQL is not included. }
+                  delay_micros: { type: integer, description: The 75th percentile of the wait for the main event loop }
+                  commit_micros: { type: integer, description: The 75th percentile of the sampled commit times }
+                  heap_used_bytes: { type: integer, format: int64 }
+                  heap_max_bytes: { type: integer, format: int64 }
+                  disk_free_bytes: { type: integer, format: int64 }
+                  disk_size_bytes: { type: integer, format: int64 }
+        step_seconds: { type: integer }
+        series:
+          type: array
+          description: The complete steps, with the oldest first
+          items:
+            allOf:
+              - $ref: '#/components/schemas/RequestRates'
+              - type: object
+                properties:
+                  time: { type: integer, format: int64, description: The start of the step in seconds since 1970 }
+    RequestLoad:
+      type: object
+      description: A list of loads has the ten heaviest names by each of the three measures.
+      required: [requests, bytes, micros]
+      properties:
+        name: { type: string }
+        requests: { type: integer, format: int64, description: A request counts once for each of its keys. }
+        bytes: { type: integer, format: int64, description: The bodies of the requests and responses }
+        micros: { type: integer, format: int64, description: The sum of the latencies }
+    RequestRates:
+      type: object
+      description: The percentiles leave out lists, batches and long polls. They are absent without other requests.
+      properties:
+        requests_per_second: { type: number }
+        errors_per_second: { type: number, description: Responses with a status of 500 or above }
+        kinds:
+          type: object
+          description: The requests per second for read, write, list, batch, transaction and lock
+          additionalProperties: { type: number }
+        p50_micros: { type: integer }
+        p99_micros: { type: integer }
+        failovers: { type: integer, description: The number of partitions that have failed over }
     Diagnosis:
       type: object
       required: [status, answered_by, checks, round_trip_micros]

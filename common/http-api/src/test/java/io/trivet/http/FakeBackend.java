@@ -1,5 +1,8 @@
 package io.trivet.http;
 
+import java.util.function.Consumer;
+import io.trivet.http.backend.FinishedRequest;
+import io.trivet.auth.User;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
@@ -36,6 +39,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
+    volatile Consumer<FinishedRequest> onFinished = request -> {};
     final AtomicInteger pages = new AtomicInteger();
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
@@ -137,6 +141,16 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     @Override
     public String scrape() {
         return "# TYPE trivet_test gauge\ntrivet_test 1\n";
+    }
+
+    @Override
+    public void recordActivity(FinishedRequest request) {
+        onFinished.accept(request);
+    }
+
+    @Override
+    public Future<JsonObject> activity(User reader) {
+        return Future.succeededFuture(JsonObject.of("answered_by", "w1"));
     }
 
     @Override

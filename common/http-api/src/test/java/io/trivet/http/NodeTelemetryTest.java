@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class NodeTelemetryTest {
     private final HealthCheckRegistry health = new HealthCheckRegistry();
     private final NodeTelemetry telemetry =
-            new NodeTelemetry(health, new Metrics("w1"), Future::succeededFuture, Future::succeededFuture);
+            new NodeTelemetry(health, new Metrics("w1"), Future::succeededFuture, Future::succeededFuture, request -> {}, user -> Future.succeededFuture());
 
     @Test
     void requestsAreCountedByRouteAndOutcome() {

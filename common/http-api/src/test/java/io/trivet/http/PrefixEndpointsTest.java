@@ -33,10 +33,10 @@ class PrefixEndpointsTest {
     @Test
     void countsAcrossPages() {
         assertEquals(
-                JsonObject.of("count", 10_501),
+                JsonObject.of("count", 10_501, "bytes", 72892),
                 SERVER.get("/v1/count?timeout=30s").is(200).json());
         assertEquals(
-                JsonObject.of("count", 0),
+                JsonObject.of("count", 0, "bytes", 0),
                 SERVER.get("/v1/count?prefix=c").is(200).json());
     }
 

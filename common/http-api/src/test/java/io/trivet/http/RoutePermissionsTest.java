@@ -103,6 +103,7 @@ final class RoutePermissionsTest {
             ANY_USER GET /map?key={key}
             ANY_USER GET /v1/whoami
             DIAGNOSIS GET /v1/diagnosis
+            DIAGNOSIS GET /v1/activity
             MONITOR GET /status
             MONITOR GET /metrics
             ADMIN GET /v1/report

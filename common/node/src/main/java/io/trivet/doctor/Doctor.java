@@ -1,5 +1,8 @@
 package io.trivet.doctor;
 
+import io.trivet.activity.ActivityRecorder;
+import io.trivet.core.data.Bytes;
+import io.trivet.activity.ClusterActivity;
 import io.trivet.core.Scheduler;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
@@ -41,6 +44,8 @@ public final class Doctor {
     private final SameServerWarning sameServer;
     private final CachedResult<NodeFacts> facts;
     private final CachedResult<JsonObject> diagnosis;
+    private final ActivityRecorder recorder;
+    private final CachedResult<ClusterActivity> activity;
     private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
     private Supplier<Future<JsonObject>> sites = () -> Future.failedFuture("the node is starting");
 
@@ -52,7 +57,7 @@ public final class Doctor {
             NodeList nodeList,
             ClusterInfo cluster,
             Predicate<String> isRelayed,
-            InventorySource inventory) {
+            InventorySource inventory, ActivityRecorder recorder) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.systemClock = systemClock;
@@ -64,6 +69,8 @@ public final class Doctor {
         this.sameServer = new SameServerWarning(this, scheduler, nodeList, cluster);
         this.facts = new CachedResult<>(scheduler, this::measure);
         this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
+        this.recorder = recorder;
+        this.activity = new CachedResult<>(scheduler, this::gatherActivity);
     }
 
     /** @param query describes a worker's PostgreSQL server, and completes within a second */
@@ -86,10 +93,28 @@ public final class Doctor {
         return diagnosis.get();
     }
 
-    /** Answers {@link RpcRequest.GetInventory} and {@link RpcRequest.GetFacts}. */
+    public Future<ClusterActivity> activity() {
+        return activity.get();
+    }
+
+    private Future<ClusterActivity> gatherActivity() {
+        long now = scheduler.wallClockMillis();
+        Map<String, Bytes> snapshots = new TreeMap<>(Map.of(self(), recorder.snapshot()));
+        List<Future<Bytes>> answers = otherLiveNodes().stream()
+                .filter(node -> ClusterActivity.isRecordedBy(node.heartbeat().node().release()))
+                .map(node -> ask(node, new RpcRequest.GetActivity()).map(answer -> snapshots.put(node.name(), answer.snapshot())))
+                .toList();
+        return Future.join(answers)
+                .otherwiseEmpty()
+                .map(all -> new ClusterActivity(self(), cluster.nodes(), snapshots, now));
+    }
+
+    /** Answers {@link RpcRequest.GetInventory}, {@link RpcRequest.GetActivity} and {@link RpcRequest.GetFacts}. */
     public Future<RpcResponse> answer(RpcRequest<?> request) {
         if (request instanceof RpcRequest.GetInventory) {
             return Future.succeededFuture(new RpcResponse.Inventory(ownInventory(false)));
+        } else if (request instanceof RpcRequest.GetActivity) {
+            return Future.succeededFuture(new RpcResponse.Activity(recorder.snapshot()));
         }
         return ownFacts().map(RpcResponse.Facts::new);
     }

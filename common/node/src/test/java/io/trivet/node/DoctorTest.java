@@ -1,5 +1,6 @@
 package io.trivet.node;
 
+import io.trivet.activity.ActivityRecorder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,7 +56,7 @@ final class DoctorTest {
                     node.nodeList(),
                     cluster,
                     address -> false,
-                    inventory));
+                    inventory, new ActivityRecorder(new Metrics("w" + number), node.scheduler()::wallClockMillis)));
             doctors.get(index).includePostgres(() -> query("server" + index / 2));
         }
     }

@@ -100,6 +100,11 @@ public final class Metrics {
         return registry.find(PREFIX + name).gauges();
     }
 
+    /** Adds up all series of a {@link #functionCounter}. */
+    public double sumOfCounters(String name) {
+        return registry.find(PREFIX + name).functionCounters().stream().mapToDouble(FunctionCounter::count).sum();
+    }
+
     /** Returns all metrics in Prometheus' text format. */
     public String scrape() {
         return registry.scrape();

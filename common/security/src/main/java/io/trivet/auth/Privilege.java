@@ -10,7 +10,7 @@ public enum Privilege {
     KEYS,
     /** Reads the status, the metrics and the console. */
     MONITOR,
-    /** Runs {@code trivet doctor}. The role backup may too, because a cluster's own machines have no other token. */
+    /** Runs {@code doctor} and {@code top}. The role backup may too, as a cluster's machines have no other token. */
     DIAGNOSIS,
     /** Takes backups. The user's prefixes then decide about the keys. */
     BACKUP,

@@ -16,7 +16,7 @@ final class CommandGroups {
 
     String render() {
         return group("Use keys and locks", "get put delete increment txn list count export import watch lock locks")
-                + group("Inspect a cluster", "status doctor scrub report workers")
+                + group("Inspect a cluster", "status doctor top usage scrub report workers")
                 + group("Change a cluster", "drain undrain remove rebalance recover refill leave upgrade sites")
                 + group("Back up", "backup restore")
                 + group("Set up and run nodes", "server local init users certs")

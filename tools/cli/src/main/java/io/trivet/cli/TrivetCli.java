@@ -1,5 +1,7 @@
 package io.trivet.cli;
 
+import io.trivet.cli.admin.TopCommand;
+import io.trivet.cli.keys.UsageCommand;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import io.trivet.api.TrivetException;
@@ -86,6 +88,8 @@ public final class TrivetCli {
         commands.put("locks", ListLocksCommand::new);
         commands.put("status", StatusCommands.Status::new);
         commands.put("doctor", DoctorCommand::new);
+        commands.put("top", TopCommand::new);
+        commands.put("usage", UsageCommand::new);
         commands.put("report", ReportCommand::new);
         commands.put("workers", StatusCommands.Workers::new);
         commands.put("drain", WorkerCommands.Drain::new);

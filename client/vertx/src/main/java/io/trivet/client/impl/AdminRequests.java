@@ -36,6 +36,11 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
+    public Future<JsonObject> activity() {
+        return status(new RequestUri("/v1/activity"));
+    }
+
+    @Override
     public Future<JsonObject> diagnosis() {
         return status(new RequestUri("/v1/diagnosis"));
     }

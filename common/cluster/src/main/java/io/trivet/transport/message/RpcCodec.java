@@ -45,6 +45,7 @@ public final class RpcCodec {
     private static final int MARK = 19;
     private static final int SCRUB_NOW = 20;
     private static final int REPORT_DAMAGE = 21;
+    private static final int GET_ACTIVITY = 22;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -65,6 +66,7 @@ public final class RpcCodec {
     private static final int NUMBERED_KEY_PAGE = 15;
     private static final int MARKED = 16;
     private static final int SCRUBBED = 17;
+    private static final int ACTIVITY = 18;
 
     private static final List<SnapshotMark.Step> STEPS = List.of(SnapshotMark.Step.values());
     private static final List<RowDamage.Kind> DAMAGES = List.of(RowDamage.Kind.values());
@@ -124,6 +126,8 @@ public final class RpcCodec {
             out.writeByte(GET_FACTS);
         } else if (request instanceof RpcRequest.GetInventory) {
             out.writeByte(GET_INVENTORY);
+        } else if (request instanceof RpcRequest.GetActivity) {
+            out.writeByte(GET_ACTIVITY);
         } else if (request instanceof RpcRequest.GetClock) {
             out.writeByte(GET_CLOCK);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
@@ -164,6 +168,7 @@ public final class RpcCodec {
             case GET_MAP -> new RpcRequest.GetMap();
             case GET_FACTS -> new RpcRequest.GetFacts();
             case GET_INVENTORY -> new RpcRequest.GetInventory();
+            case GET_ACTIVITY -> new RpcRequest.GetActivity();
             case GET_CLOCK -> new RpcRequest.GetClock();
             case GET_LINEAGE -> new RpcRequest.GetLineage(in.readUuid());
             case DECLARE_LOST -> new RpcRequest.DeclareLost(in.readUuid(), in.readList(16, ByteReader::readUuid));
@@ -214,6 +219,9 @@ public final class RpcCodec {
         } else if (response instanceof RpcResponse.Inventory inventory) {
             out.writeByte(INVENTORY);
             NodeFactsCodec.writeInventory(out, inventory.inventory());
+        } else if (response instanceof RpcResponse.Activity activity) {
+            out.writeByte(ACTIVITY);
+            out.writeBytes(activity.snapshot());
         } else if (response instanceof RpcResponse.Clock clock) {
             out.writeByte(CLOCK);
             out.writeFixed(clock.wallClockMillis());
@@ -266,6 +274,7 @@ public final class RpcCodec {
             case LINEAGE -> new RpcResponse.Lineage(in.readOptional(HeartbeatCodec::readLineage));
             case FACTS -> new RpcResponse.Facts(NodeFactsCodec.read(in));
             case INVENTORY -> new RpcResponse.Inventory(NodeFactsCodec.readInventory(in));
+            case ACTIVITY -> new RpcResponse.Activity(in.readBytes());
             case CLOCK -> new RpcResponse.Clock(in.readFixedLong());
             case OK -> new RpcResponse.Ok();
             case KEY_PAGE -> ListCodec.readPage(in, false);

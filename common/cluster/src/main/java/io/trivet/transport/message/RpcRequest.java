@@ -190,6 +190,8 @@ public sealed interface RpcRequest<R extends RpcResponse> {
 
     record GetInventory() implements RpcRequest<RpcResponse.Inventory> {}
 
+    record GetActivity() implements RpcRequest<RpcResponse.Activity> {}
+
     record GetClock() implements RpcRequest<RpcResponse.Clock> {}
 
     record Ping() implements RpcRequest<RpcResponse.Ok> {}

@@ -1,5 +1,6 @@
 package io.trivet.transport.message;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -26,6 +27,8 @@ public sealed interface RpcResponse {
     record Facts(NodeFacts facts) implements RpcResponse {}
 
     record Inventory(NodeInventory inventory) implements RpcResponse {}
+
+    record Activity(Bytes snapshot) implements RpcResponse {}
 
     record Clock(long wallClockMillis) implements RpcResponse {}
 

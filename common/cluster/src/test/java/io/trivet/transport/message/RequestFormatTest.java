@@ -72,6 +72,7 @@ final class RequestFormatTest {
         file.leaveToLaterVersion(new RpcRequest.GetInventory());
         addThird("replica.read-stamp", new RpcRequest.ToReplica(new ReplicaRequest.ReadStamp(5, BALLOT, KEY)));
         addThird("replica.check-range", new RpcRequest.ToReplica(new ReplicaRequest.CheckRange(5, BALLOT, KEY, 100)));
+        addThird("get-activity", new RpcRequest.GetActivity());
         addThird("scrub-now", new RpcRequest.ScrubNow(5, KEY, true));
         for (RowDamage.Kind kind : RowDamage.Kind.values()) {
             addThird("report-damage." + kind, new RpcRequest.ReportDamage(5, KEY, kind));

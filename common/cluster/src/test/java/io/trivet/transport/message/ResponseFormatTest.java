@@ -75,6 +75,7 @@ final class ResponseFormatTest {
                 "scrubbed",
                 new RpcResponse.Scrubbed(
                         new ScrubProgress(300, 2, WorkerSet.of(3), WorkerSet.of(4), Optional.of(KEY))));
+        addThird("activity", new RpcResponse.Activity(KEY));
         addThird("replica.stamp", new RpcResponse.FromReplica(new ReplicaResponse.Stamp(Optional.of(STAMP))));
         addThird("replica.unreadable", new RpcResponse.FromReplica(new ReplicaResponse.Unreadable(KEY)));
         addThird(

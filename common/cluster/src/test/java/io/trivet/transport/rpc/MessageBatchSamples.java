@@ -65,6 +65,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.TakeLeadership(partition()),
                 () -> new RpcRequest.TransferLeadership(partition(), natural()),
                 () -> new RpcRequest.ListKeys(laneQuery()),
+                RpcRequest.GetActivity::new,
                 () -> new RpcRequest.ScrubNow(partition(), bytes(), random.nextBoolean()),
                 () -> new RpcRequest.ReportDamage(partition(), bytes(), RowDamage.Kind.UNREPAIRABLE),
                 () -> new RpcRequest.Mark(new SnapshotMark(laneQuery(), SnapshotMark.Step.HOLD)),
@@ -93,6 +94,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.KeyPage(
                         new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
                         random.nextBoolean()),
+                () -> new RpcResponse.Activity(bytes()),
                 () -> new RpcResponse.Scrubbed(new ScrubProgress(
                         natural(), natural(), WorkerSet.of(2), WorkerSet.of(3), Optional.of(bytes()))),
                 () -> new RpcResponse.Marked(new SnapshotMark.Answer(random.nextBoolean(), natural())),

@@ -1,5 +1,6 @@
 package io.trivet.http.backend;
 
+import io.trivet.auth.User;
 import io.trivet.telemetry.HealthCheckRegistry.Report;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -23,6 +24,11 @@ public interface TelemetrySource {
      * @param route the path pattern, such as {@code /v1/kv/{key}}; it must never contain an actual key
      */
     void recordRequest(String route, String method, int status, long nanos);
+
+    void recordActivity(FinishedRequest request);
+
+    /** Returns the recent load of all nodes within about two seconds, as far as this user may see it. */
+    Future<JsonObject> activity(User reader);
 
     /** Registers a gauge. The supplier may be called on any thread. */
     void gauge(String name, String help, LongSupplier value);

@@ -35,6 +35,10 @@ public final class MonitoringEndpoints {
         return telemetry.diagnose().map(diagnosis -> ApiResponse.json(200, diagnosis));
     }
 
+    public Future<ApiResponse> activity(ApiRequest request) {
+        return telemetry.activity(request.caller().user()).map(activity -> ApiResponse.json(200, activity));
+    }
+
     public Future<ApiResponse> report() {
         return telemetry.describeNode().map(report -> ApiResponse.json(200, report));
     }

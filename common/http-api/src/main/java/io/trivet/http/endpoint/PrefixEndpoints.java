@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import java.util.function.Supplier;
 import static io.trivet.http.server.ProblemException.malformedParameter;
 
 import io.trivet.core.FutureSequence;
@@ -47,7 +48,8 @@ public final class PrefixEndpoints {
     }
 
     public Future<ApiResponse> count(ApiRequest request) {
-        return new Walk(request, Long.MAX_VALUE).run("count", item -> Future.succeededFuture(true));
+        Walk walk = new Walk(request, Long.MAX_VALUE);
+        return walk.run(() -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> Future.succeededFuture(true));
     }
 
     public Future<ApiResponse> delete(ApiRequest request) {
@@ -69,7 +71,7 @@ public final class PrefixEndpoints {
                         request.caller(),
                         KEYS_AT_A_TIME,
                         service.timeoutMillis(request),
-                        () -> walk.run("deleted", walk::delete))
+                        () -> walk.run(() -> JsonObject.of("deleted", walk.counted), walk::delete))
                 .recover(cause -> {
                     request.audit()
                             .ifPresent(audit -> audit.describeWrite(prefix, new Action.Delete(), Optional.empty()));
@@ -102,6 +104,7 @@ public final class PrefixEndpoints {
         private Bytes lastKey;
         private int visited;
         private long counted;
+        private long bytes;
         private boolean mayHaveDeleted;
 
         Walk(ApiRequest request, long maxKeys) {
@@ -116,12 +119,12 @@ public final class PrefixEndpoints {
         }
 
         /** @param action returns whether the key counts */
-        Future<ApiResponse> run(String field, Function<ListedKey, Future<Boolean>> action) {
+        Future<ApiResponse> run(Supplier<JsonObject> result, Function<ListedKey, Future<Boolean>> action) {
             return FutureSequence.repeat(
                             this,
                             walk -> step(action).map(done -> Optional.of(walk).filter(Walk::goesOn)))
                     .map(done -> {
-                        JsonObject json = JsonObject.of(field, counted);
+                        JsonObject json = result.get();
                         return ApiResponse.json(
                                 200, hasMore() ? json.put("next", ListParameters.encodeToken(lastKey)) : json);
                     });
@@ -154,6 +157,7 @@ public final class PrefixEndpoints {
             List<Future<Boolean>> started = new ArrayList<>();
             while (!listed.isEmpty() && started.size() < KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
+                bytes += lastKey.length() + listed.element().size();
                 started.add(action.apply(listed.remove()).onSuccess(counts -> {
                     if (counts) {
                         counted++;

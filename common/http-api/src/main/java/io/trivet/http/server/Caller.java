@@ -1,5 +1,12 @@
 package io.trivet.http.server;
 
+import java.util.ArrayList;
+import io.trivet.http.backend.FinishedRequest;
+import java.util.HashMap;
+import io.trivet.core.data.KeyState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.KeyPrefixes;
@@ -27,6 +34,7 @@ public final class Caller {
     private final Credentials credentials;
     private final Privilege privilege;
     private final Set<KeyCheck> checks = new LinkedHashSet<>(2);
+    private final Map<Bytes, Long> largeBytes = new HashMap<>();
     private final Origin origin;
     private Identity identity;
     private Optional<RequestQueue.Turn> turn = Optional.empty();
@@ -98,10 +106,28 @@ public final class Caller {
         return Collections.unmodifiableSet(checks);
     }
 
+    /** Remembers a large value, so that {@code trivet top} can tell its key from the other keys of the request. */
+    public void noteValue(Bytes key, long bytes) {
+        if (bytes > KeyState.Content.LARGE_BYTES) {
+            largeBytes.put(key, bytes);
+        }
+    }
+
+    /** Returns each checked key or prefix once, although it may have several kinds of checks. */
+    List<FinishedRequest.Key> usedKeys() {
+        Map<Bytes, FinishedRequest.Key> keys = new LinkedHashMap<>();
+        for (KeyCheck check : checks) {
+            long bytes = largeBytes.getOrDefault(check.key, 0L);
+            keys.put(check.key, new FinishedRequest.Key(check.key.text(), check.kind == KeyCheck.Kind.LIST, bytes));
+        }
+        return new ArrayList<>(keys.values());
+    }
+
     /** An increment or an acquisition also needs the permission to read, because its response depends on the value. */
     public void require(Bytes key, Action action) {
         if (!(action instanceof Action.Get)) {
             require(new KeyCheck(KeyCheck.Kind.WRITE, key));
+            noteValue(key, action.valueBytes());
         }
         if (action instanceof Action.Get || action instanceof Action.Increment || action instanceof Action.Acquire) {
             requireRead(key);

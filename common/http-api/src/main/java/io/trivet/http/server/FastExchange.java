@@ -44,10 +44,11 @@ final class FastExchange extends HttpExchange {
         HttpServerInternals.channel(http).eventLoop().execute(() -> {
             held.release();
             int status = response.status();
+            int bytes = response.body().length;
             try {
                 connection
                         .respondDirectly(encodeHead(response), response.body())
-                        .addListener(sent -> onSent(status));
+                        .addListener(sent -> onSent(status, bytes));
             } catch (RuntimeException bug) {
                 HttpServerInternals.reportException(http, bug);
                 connection.abort();

@@ -1,5 +1,8 @@
 package io.trivet.http.server;
 
+import io.trivet.http.backend.FinishedRequest;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import io.trivet.auth.Privilege;
 import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.server.RequestBodyReader.Body;
@@ -36,6 +39,9 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private final Optional<RequestAudit> audit;
     private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
+    private boolean accessesKeys;
+    private boolean isLongPoll;
+    private int requestBytes;
 
     HttpExchange(
             HttpDispatcher server,
@@ -69,6 +75,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
 
     final void serve(Route route, RequestTarget target) {
         routeLabel = dialect.labelPrefix() + route.path().toString();
+        accessesKeys = route.accessesKeys();
         String variable = route.path().variableOf(target.path());
         audit.ifPresent(entry -> entry.setRoute(route, variable, target.query()));
         admit(route.privilege(), target, () -> readAndServe(route, variable, target));
@@ -148,7 +155,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         query.allowOnly(route.parameters());
         BodyFraming framing = BodyFraming.of(version, headers);
         framing.check(headers, route.maxBodyBytes());
-        boolean isLongPoll = query.has(dialect.longPollParameter());
+        isLongPoll = query.has(dialect.longPollParameter());
         if (isLongPoll) {
             routeLabel += "?wait"; // Keeps long polls out of the latency metrics of normal reads.
         }
@@ -176,7 +183,8 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
             return Future.succeededFuture(NO_BODY);
         }
         return readBody(framing, limit).compose(body -> {
-            ticket.resize(body.bytes().length);
+            requestBytes = body.bytes().length;
+            ticket.resize(requestBytes);
             Future<byte[]> bytes = Future.succeededFuture(body.bytes());
             return body.isLate() ? unlessRevoked(bytes) : bytes;
         });
@@ -222,8 +230,22 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                         + " Read the data to check, or retry with the same Idempotency-Key.");
     }
 
-    final void onSent(int status) {
-        server.telemetry.recordRequest(routeLabel, method.name(), status, System.nanoTime() - startNanos);
+    final void onSent(int status, long responseBytes) {
+        long nanos = System.nanoTime() - startNanos;
+        server.telemetry.recordRequest(routeLabel, method.name(), status, nanos);
+        if (accessesKeys) {
+            server.telemetry.recordActivity(new FinishedRequest(
+                    routeLabel,
+                    method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD),
+                    isLongPoll,
+                    status,
+                    caller.map(known -> known.user().name()).orElse("(unauthenticated)"),
+                    connection.address(),
+                    // A user must not plant names among the keys of others.
+                    caller.filter(known -> status != 403).map(Caller::usedKeys).orElse(List.of()),
+                    requestBytes + responseBytes,
+                    TimeUnit.NANOSECONDS.toMicros(nanos)));
+        }
     }
 
     /** Ends a streamed response once the caller loses its access. */

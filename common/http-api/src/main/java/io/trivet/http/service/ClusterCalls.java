@@ -142,6 +142,7 @@ public final class ClusterCalls {
         if (!(result instanceof GatewayResult.TooLarge large)) {
             return Future.succeededFuture(result);
         }
+        caller.noteValue(read.key(), large.size());
         GatewayRequest again = limited(read, large.size() + large.size() / 4);
         Work work = new Work(Work.Kind.ORDINARY, 1, large.size(), 0);
         return transfer(
@@ -156,7 +157,11 @@ public final class ClusterCalls {
     /** Fails only if the transaction has changed nothing, or after a bug. */
     public Future<TransactionOutcome> run(Caller caller, TransactionRequest transaction) {
         int smallReads = Math.min(transaction.maxReadBytes(), SMALL_BYTES);
-        return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0);
+        return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0).andThen(done -> {
+            if (done.result() instanceof TransactionOutcome.Decided decided) {
+                decided.reads().forEach((key, row) -> caller.noteValue(key, row.state().content().length()));
+            }
+        });
     }
 
     /** Runs a transaction again if its values turn out to be large. */

@@ -1,0 +1,118 @@
+package io.trivet.activity;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+import io.trivet.http.backend.FinishedRequest;
+import java.util.HashMap;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Predicate;
+import io.trivet.auth.User;
+import io.trivet.auth.UserRole;
+import io.trivet.activity.ActivityCounts.Count;
+import io.trivet.activity.ActivityCounts.Histogram;
+
+/** The counts and the heaviest names of one period. */
+final class ActivityPeriod {
+    private static final int PREFIX_LEVELS = 3;
+
+    final ActivityCounts counts = new ActivityCounts();
+
+    private final LoadTable keys = new LoadTable(new HashMap<>());
+    private final LoadTable prefixes = new LoadTable(new HashMap<>());
+    private final LoadTable users = new LoadTable(new HashMap<>());
+    private final LoadTable addresses = new LoadTable(new HashMap<>());
+    private final List<LoadTable> tables = List.of(keys, prefixes, users, addresses);
+    private RequestLoad total = RequestLoad.NONE;
+
+    ActivityPeriod record(FinishedRequest request) {
+        Count kind = kindOf(request);
+        counts.add(kind, 1);
+        counts.add(Count.ERRORS, request.status() >= 500 ? 1 : 0);
+        // The time of a list or a batch depends on its size, so it would not show whether the cluster is slow.
+        if (!request.isLongPoll() && kind != Count.LIST && kind != Count.BATCH) {
+            counts.record(Histogram.REQUEST, request.micros());
+        }
+        long micros = request.isLongPoll() ? 0 : request.micros();
+        RequestLoad load = new RequestLoad(Math.max(1, request.keys().size()), request.bytes(), micros);
+        total = total.plus(load);
+        users.add(request.user(), load);
+        addresses.add(request.address(), load);
+        // Consul's sessions have no key of the client. Their requests only check some writable prefix.
+        if (!request.route().contains("/session/")) {
+            divideAmongKeys(load, request.keys());
+        }
+        return this;
+    }
+
+    private static Count kindOf(FinishedRequest request) {
+        String route = request.route();
+        if (route.endsWith("/batch")) {
+            return Count.BATCH;
+        } else if (route.endsWith("/txn")) {
+            return Count.TRANSACTION;
+        } else if (!request.keys().isEmpty() && request.keys().get(0).isPrefix()) {
+            return Count.LIST;
+        } else if (route.startsWith("/v1/locks") || route.contains("/session/")) {
+            return Count.LOCK;
+        }
+        return request.isRead() ? Count.READ : Count.WRITE;
+    }
+
+    /** Each key gets the bytes of its own large value, and an equal part of all else. */
+    private void divideAmongKeys(RequestLoad load, List<FinishedRequest.Key> used) {
+        long smallBytes = load.bytes();
+        for (FinishedRequest.Key key : used) {
+            smallBytes = Math.max(0, smallBytes - key.largeBytes());
+        }
+        for (FinishedRequest.Key key : used) {
+            long bytes = Math.min(load.bytes(), key.largeBytes()) + smallBytes / used.size();
+            RequestLoad part = new RequestLoad(1, bytes, load.micros() / used.size());
+            (key.isPrefix() ? prefixes : keys).add(key.name(), part);
+            addToFolders(key.name(), part);
+        }
+    }
+
+    private void addToFolders(String key, RequestLoad load) {
+        int levels = 0;
+        for (int end = 1; end < key.length() && levels < PREFIX_LEVELS; end++) {
+            if (key.charAt(end - 1) == '/' || key.charAt(end - 1) == ':') {
+                prefixes.add(key.substring(0, end), load);
+                levels++;
+            }
+        }
+    }
+
+    void addAll(ActivityPeriod other) {
+        counts.addAll(other.counts);
+        total = total.plus(other.total);
+        for (int index = 0; index < tables.size(); index++) {
+            other.tables.get(index).loads().forEach(tables.get(index)::add);
+        }
+    }
+
+    JsonObject tablesToJson(User reader) {
+        boolean isOperator = reader.role() == UserRole.OPERATOR;
+        Predicate<String> mayRead = key -> reader.read().covers(Bytes.utf8(key));
+        return JsonObject.of("total", total.toJson())
+                .put("keys", keys.toJson(mayRead))
+                .put("prefixes", prefixes.toJson(mayRead))
+                .put("users", users.toJson(name -> isOperator || name.equals(reader.name())))
+                .put("addresses", addresses.toJson(address -> isOperator));
+    }
+
+    void write(ByteWriter out) {
+        counts.write(out);
+        total.write(out);
+        tables.forEach(table -> out.writeMap(table.loads(), ByteWriter::writeString, (to, load) -> load.write(to)));
+    }
+
+    static ActivityPeriod read(ByteReader in) {
+        ActivityPeriod period = new ActivityPeriod();
+        period.counts.addAll(ActivityCounts.read(in));
+        period.total = RequestLoad.read(in);
+        period.tables.forEach(table -> in.readMap(ByteReader::readString, RequestLoad::read).forEach(table::add));
+        return period;
+    }
+}

@@ -1,0 +1,116 @@
+package io.trivet.activity;
+
+import io.trivet.core.data.Bytes;
+import java.util.concurrent.ConcurrentHashMap;
+import io.trivet.http.backend.FinishedRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import io.trivet.telemetry.Metrics;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeMap;
+import io.vertx.core.Vertx;
+import com.sun.management.OperatingSystemMXBean;
+import io.trivet.activity.ActivityCounts.Count;
+import io.trivet.activity.ActivityCounts.Histogram;
+
+/** Keeps this node's counts for 15 minutes, and its heaviest names for one. It belongs to the main event loop. */
+public final class ActivityRecorder {
+    static final long STEP_MILLIS = 10_000;
+    static final int STEPS = 90;
+
+    private static final int STEPS_PER_MINUTE = 6;
+    private static final long MAX_PAUSE_MILLIS = 1_000;
+
+    private final Metrics metrics;
+    private final LongSupplier wallClock;
+    private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    /** Each event loop fills its own period, so that the loops do not compete for one lock. */
+    private final Map<Thread, ActivityPeriod> uncollected = new ConcurrentHashMap<>();
+
+    private final NavigableMap<Long, ActivityPeriod> minute = new TreeMap<>();
+    private final Map<Long, ActivityCounts> steps = new HashMap<>();
+    private final Map<String, Double> lastTotals = new HashMap<>();
+    private ActivityPeriod current = new ActivityPeriod();
+
+    public ActivityRecorder(Metrics metrics, LongSupplier wallClock) {
+        this.metrics = metrics;
+        this.wallClock = wallClock;
+        sample(0);
+    }
+
+    /** Any thread may call this. */
+    public void record(FinishedRequest request) {
+        uncollected.compute(
+                Thread.currentThread(),
+                (thread, period) -> (period == null ? new ActivityPeriod() : period).record(request));
+    }
+
+    /** Runs until the verticle is undeployed. Regular samples could miss regular stops, such as CPU throttling. */
+    public void keepSampling(Vertx vertx) {
+        long untilNextStep = STEP_MILLIS - wallClock.getAsLong() % STEP_MILLIS;
+        long pauseMillis = Math.min(untilNextStep, ThreadLocalRandom.current().nextLong(1, MAX_PAUSE_MILLIS));
+        long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+        vertx.setTimer(pauseMillis, timer -> {
+            sample(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
+            keepSampling(vertx);
+        });
+    }
+
+    void sample(long delayMicros) {
+        current.counts.record(Histogram.EVENT_LOOP_DELAY, delayMicros);
+        current.counts.add(Count.CPU_MICROS, (long) increase("cpu", system.getProcessCpuTime() / 1e3));
+        current.counts.add(Count.FAILOVERS, (long) increase("failovers"));
+        double commits = increase("store.statements");
+        double commitSeconds = increase("store.commit.seconds");
+        if (commits > 0) {
+            current.counts.record(Histogram.COMMIT, (long) (1e6 * commitSeconds / commits));
+        }
+        collect();
+    }
+
+    private double increase(String counter) {
+        return increase(counter, metrics.sumOfCounters(counter));
+    }
+
+    /** The counters of the store start again with each connection. */
+    private double increase(String name, double total) {
+        return Math.max(0, total - Objects.requireNonNullElse(lastTotals.put(name, total), total));
+    }
+
+    private void collect() {
+        List.copyOf(uncollected.keySet()).forEach(thread -> current.addAll(uncollected.remove(thread)));
+        long now = wallClock.getAsLong() / STEP_MILLIS;
+        current = minute.computeIfAbsent(now, step -> new ActivityPeriod());
+        steps.put(now, current.counts);
+        // Steps lie in the future if the clock was set back.
+        minute.keySet().removeIf(step -> step <= now - STEPS_PER_MINUTE || step > now);
+        steps.keySet().removeIf(step -> step < now - STEPS || step > now);
+    }
+
+    /** Returns an encoded {@link NodeActivity}. */
+    public Bytes snapshot() {
+        collect();
+        ActivityPeriod sum = new ActivityPeriod();
+        minute.values().forEach(sum::addAll);
+        long millis = Math.max(1, wallClock.getAsLong() - minute.firstKey() * STEP_MILLIS);
+        return new NodeActivity(sum, millis, steps, gauges()).encode();
+    }
+
+    private Map<String, Long> gauges() {
+        Runtime heap = Runtime.getRuntime();
+        Map<String, Long> gauges = new HashMap<>(
+                Map.of("heap_used_bytes", heap.totalMemory() - heap.freeMemory(), "heap_max_bytes", heap.maxMemory()));
+        for (String name : List.of("disk.free.bytes", "disk.size.bytes")) {
+            metrics.findGauges(name).stream()
+                    .filter(gauge -> gauge.value() >= 0)
+                    .forEach(gauge -> gauges.put(name.replace('.', '_'), (long) gauge.value()));
+        }
+        return gauges;
+    }
+}

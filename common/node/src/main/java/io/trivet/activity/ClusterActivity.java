@@ -1,0 +1,96 @@
+package io.trivet.activity;
+
+import io.trivet.core.data.Bytes;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.trivet.core.topology.NodeHealth;
+import io.trivet.http.backend.NodeStatus;
+import java.util.Optional;
+import io.trivet.core.upgrade.Release;
+import java.util.TreeMap;
+import io.trivet.auth.User;
+import io.trivet.activity.ActivityCounts.Histogram;
+
+/** Adds up the answers of all nodes, and compares the nodes. Any thread may read the result. */
+public final class ClusterActivity {
+    private static final long SLOW_MICROS = 20_000;
+    private static final int SLOW_FACTOR = 4;
+    private static final int MIN_SAMPLES = 20;
+
+    private final Map<String, NodeActivity> nodes = new TreeMap<>();
+    private final ActivityPeriod minute = new ActivityPeriod();
+    private final JsonObject forAllUsers;
+
+    /** @param snapshots by name, the answer of each node that has answered */
+    public ClusterActivity(String self, List<NodeStatus> expected, Map<String, Bytes> snapshots, long nowMillis) {
+        snapshots.forEach((name, bytes) -> nodes.put(name, NodeActivity.decode(bytes)));
+        JsonArray figures = new JsonArray();
+        JsonArray findings = new JsonArray();
+        nodes.forEach((name, node) -> {
+            minute.addAll(node.minute());
+            figures.add(node.toJson(name));
+            // A slow node also sees its commits late, so these say nothing about its disk.
+            compare(name, Histogram.EVENT_LOOP_DELAY, "slow_node", name + " is slow: its tasks wait")
+                    .or(() -> compare(name, Histogram.COMMIT, "slow_disk", name + " has a slow disk: its commits take"))
+                    .ifPresent(findings::add);
+        });
+        JsonArray missing = new JsonArray(expected.stream()
+                .filter(status -> !nodes.containsKey(status.node().name()))
+                .map(status -> JsonObject.of("node", status.node().name(), "reason", explainSilence(status)))
+                .toList());
+        forAllUsers = JsonObject.of("answered_by", self, "missing", missing, "findings", findings, "nodes", figures)
+                .put("step_seconds", ActivityRecorder.STEP_MILLIS / 1_000)
+                .put("series", series(nowMillis / ActivityRecorder.STEP_MILLIS));
+    }
+
+    /** An older node must not be asked, because it would drop the whole batch of messages. */
+    public static boolean isRecordedBy(Release release) {
+        return release.highest() >= Release.THIRD_CLUSTER_VERSION;
+    }
+
+    /** Returns the response to {@code GET /v1/activity}. */
+    public JsonObject toJson(User reader) {
+        return minute.tablesToJson(reader).mergeIn(forAllUsers);
+    }
+
+    private static String explainSilence(NodeStatus status) {
+        if (status.health() == NodeHealth.DOWN) {
+            return "is down";
+        }
+        Release release = status.node().release();
+        return isRecordedBy(release) || release.equals(Release.UNKNOWN)
+                ? "did not answer"
+                : "runs Trivet " + release.name() + ", which records no activity";
+    }
+
+    /** Returns a finding if the node is much slower than the median of all nodes. */
+    private Optional<JsonObject> compare(String name, Histogram histogram, String kind, String problem) {
+        if (nodes.get(name).minute().counts.samples(histogram) < MIN_SAMPLES) {
+            return Optional.empty();
+        }
+        List<Long> all = nodes.values().stream().flatMap(node -> node.typicalMicros(histogram).stream()).sorted().toList();
+        long median = all.get((all.size() - 1) / 2);
+        return nodes.get(name)
+                .typicalMicros(histogram)
+                .filter(own -> own > Math.max(SLOW_MICROS, SLOW_FACTOR * median))
+                .map(own -> String.format(
+                        Locale.ROOT, "%s %d ms, against %.1f ms on other nodes.", problem, own / 1_000, median / 1e3))
+                .map(description -> JsonObject.of("kind", kind, "node", name, "description", description));
+    }
+
+    private JsonArray series(long currentStep) {
+        long seconds = ActivityRecorder.STEP_MILLIS / 1_000;
+        JsonArray series = new JsonArray();
+        for (long step = currentStep - ActivityRecorder.STEPS; step < currentStep; step++) {
+            ActivityCounts sum = new ActivityCounts();
+            for (NodeActivity node : nodes.values()) {
+                Optional.ofNullable(node.steps().get(step)).ifPresent(sum::addAll);
+            }
+            series.add(JsonObject.of("time", step * seconds).mergeIn(sum.requestsToJson(seconds)));
+        }
+        return series;
+    }
+}
