@@ -164,6 +164,47 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="TrivetOverloaded", node="lasting"}'}
 
+  - name: slow requests count, unless they are rare or wait on purpose
+    interval: 1m
+    input_series:
+      - series: 'trivet_http_requests_seconds_bucket{job="slow", route="/v1/kv/{key}", le="0.2"}'
+        values: 0+80x20
+      - series: 'trivet_http_requests_seconds_bucket{job="slow", route="/v1/kv/{key}", le="0.5"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_bucket{job="slow", route="/v1/kv/{key}", le="+Inf"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_count{job="slow", route="/v1/kv/{key}"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_bucket{job="fast", route="/v1/kv/{key}", le="0.2"}'
+        values: 0+95x20
+      - series: 'trivet_http_requests_seconds_bucket{job="fast", route="/v1/kv/{key}", le="0.5"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_bucket{job="fast", route="/v1/kv/{key}", le="+Inf"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_count{job="fast", route="/v1/kv/{key}"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_bucket{job="idle", route="/v1/txn", le="0.2"}'
+        values: 0+0x20
+      - series: 'trivet_http_requests_seconds_bucket{job="idle", route="/v1/txn", le="0.5"}'
+        values: 0+10x20
+      - series: 'trivet_http_requests_seconds_bucket{job="idle", route="/v1/txn", le="+Inf"}'
+        values: 0+10x20
+      - series: 'trivet_http_requests_seconds_count{job="idle", route="/v1/txn"}'
+        values: 0+10x20
+      - series: 'trivet_http_requests_seconds_bucket{job="poll", route="/v1/kv/{key}?wait", le="0.2"}'
+        values: 0+0x20
+      - series: 'trivet_http_requests_seconds_bucket{job="poll", route="/v1/kv/{key}?wait", le="0.5"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_bucket{job="poll", route="/v1/kv/{key}?wait", le="+Inf"}'
+        values: 0+100x20
+      - series: 'trivet_http_requests_seconds_count{job="poll", route="/v1/kv/{key}?wait"}'
+        values: 0+100x20
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TrivetRequestsSlow", job="slow"}'}
+
   - name: 503 and 504 are failures, but missing keys and health checks are not
     interval: 1m
     input_series:

@@ -160,6 +160,19 @@ groups:
           summary: '{{ $labels.node }} is overloaded and rejects {{ $value | humanizePercentage }} of its requests.'
           runbook: docs/how-to/monitor.md#trivetoverloaded
 
+      # Lists, batches and long polls take long by design. The last condition ignores a cluster that is nearly idle.
+      - alert: TrivetRequestsSlow
+        expr: |
+          histogram_quantile(0.9, sum by (cluster, namespace, job, le) (
+            rate(trivet_http_requests_seconds_bucket{route=~".*/kv/.key.(/increment)?|/kv|.*/txn"}[5m]))) > 0.2
+          and sum by (cluster, namespace, job) (
+            rate(trivet_http_requests_seconds_count{route=~".*/kv/.key.(/increment)?|/kv|.*/txn"}[5m])) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A tenth of the requests take longer than {{ $value | humanizeDuration }}.
+          runbook: docs/how-to/monitor.md#trivetrequestsslow
+
       # A write without a quorum gets 504 or 503, so both count.
       - alert: TrivetRequestsFailing
         expr: |
