@@ -1,10 +1,8 @@
 package io.trivet.http;
 
-import java.util.function.Consumer;
-import io.trivet.http.backend.FinishedRequest;
-import java.util.function.Function;
-import io.trivet.auth.User;
 import io.micrometer.core.instrument.Timer;
+import io.trivet.auth.User;
+import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.telemetry.HealthCheckRegistry;
 import io.trivet.telemetry.HealthCheckRegistry.Report;
@@ -15,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -34,7 +34,9 @@ public final class NodeTelemetry implements TelemetrySource {
             HealthCheckRegistry health,
             Metrics metrics,
             Supplier<Future<JsonObject>> diagnosis,
-            Supplier<Future<JsonObject>> description, Consumer<FinishedRequest> recorder, Function<User, Future<JsonObject>> activity) {
+            Supplier<Future<JsonObject>> description,
+            Consumer<FinishedRequest> recorder,
+            Function<User, Future<JsonObject>> activity) {
         this.health = health;
         this.metrics = metrics;
         this.diagnosis = diagnosis;

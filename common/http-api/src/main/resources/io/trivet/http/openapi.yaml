@@ -2942,7 +2942,7 @@ components:
                   time: { type: integer, format: int64, description: The start of the step in seconds since 1970 }
     RequestLoad:
       type: object
-      description: A list of loads has the ten heaviest names by each of the three measures.
+      description: A list of loads has the 30 names with the largest share of the requests, bytes or time.
       required: [requests, bytes, micros]
       properties:
         name: { type: string }

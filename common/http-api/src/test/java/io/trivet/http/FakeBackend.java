@@ -1,7 +1,5 @@
 package io.trivet.http;
 
-import java.util.function.Consumer;
-import io.trivet.http.backend.FinishedRequest;
 import io.trivet.auth.User;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
@@ -15,6 +13,7 @@ import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.PageMerger;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.telemetry.HealthCheckRegistry.Check;
@@ -29,6 +28,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 

@@ -17,8 +17,13 @@ import org.junit.jupiter.api.Test;
 /** Tests the metrics and health checks that the HTTP API exposes. */
 class NodeTelemetryTest {
     private final HealthCheckRegistry health = new HealthCheckRegistry();
-    private final NodeTelemetry telemetry =
-            new NodeTelemetry(health, new Metrics("w1"), Future::succeededFuture, Future::succeededFuture, request -> {}, user -> Future.succeededFuture());
+    private final NodeTelemetry telemetry = new NodeTelemetry(
+            health,
+            new Metrics("w1"),
+            Future::succeededFuture,
+            Future::succeededFuture,
+            request -> {},
+            user -> Future.succeededFuture());
 
     @Test
     void requestsAreCountedByRouteAndOutcome() {

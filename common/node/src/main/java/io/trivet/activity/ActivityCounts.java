@@ -1,14 +1,15 @@
 package io.trivet.activity;
 
-import java.util.Arrays;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import java.util.EnumSet;
-import java.util.stream.IntStream;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
+
 /** The counters and histograms of one period. Those of several periods or nodes can be added up. */
 final class ActivityCounts {
     /** Each bucket is this much wider than the one before, so a percentile is off by at most 10 %. */
@@ -20,11 +21,21 @@ final class ActivityCounts {
     private final long[] values = new long[(1 + Histogram.values().length) * BUCKETS];
 
     enum Count {
-        READ, WRITE, LIST, BATCH, TRANSACTION, LOCK, ERRORS, FAILOVERS, CPU_MICROS
+        READ,
+        WRITE,
+        LIST,
+        BATCH,
+        TRANSACTION,
+        LOCK,
+        ERRORS,
+        FAILOVERS,
+        CPU_MICROS
     }
 
     enum Histogram {
-        REQUEST, EVENT_LOOP_DELAY, COMMIT;
+        REQUEST,
+        EVENT_LOOP_DELAY,
+        COMMIT;
 
         private int start() {
             return (1 + ordinal()) * BUCKETS;
@@ -49,7 +60,8 @@ final class ActivityCounts {
     }
 
     long samples(Histogram histogram) {
-        return Arrays.stream(values, histogram.start(), histogram.start() + BUCKETS).sum();
+        return Arrays.stream(values, histogram.start(), histogram.start() + BUCKETS)
+                .sum();
     }
 
     Optional<Long> percentileMicros(Histogram histogram, int percent) {
@@ -77,7 +89,10 @@ final class ActivityCounts {
     }
 
     void write(ByteWriter out) {
-        List<Integer> used = IntStream.range(0, values.length).filter(index -> values[index] > 0).boxed().toList();
+        List<Integer> used = IntStream.range(0, values.length)
+                .filter(index -> values[index] > 0)
+                .boxed()
+                .toList();
         out.writeList(used, (to, index) -> {
             to.writeVarint(index);
             to.writeVarint(values[index]);

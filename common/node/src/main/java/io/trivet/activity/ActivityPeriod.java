@@ -1,17 +1,17 @@
 package io.trivet.activity;
 
+import io.trivet.activity.ActivityCounts.Count;
+import io.trivet.activity.ActivityCounts.Histogram;
+import io.trivet.auth.User;
+import io.trivet.auth.UserRole;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.FinishedRequest;
-import java.util.HashMap;
 import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
-import io.trivet.auth.User;
-import io.trivet.auth.UserRole;
-import io.trivet.activity.ActivityCounts.Count;
-import io.trivet.activity.ActivityCounts.Histogram;
 
 /** The counts and the heaviest names of one period. */
 final class ActivityPeriod {
@@ -96,10 +96,10 @@ final class ActivityPeriod {
         boolean isOperator = reader.role() == UserRole.OPERATOR;
         Predicate<String> mayRead = key -> reader.read().covers(Bytes.utf8(key));
         return JsonObject.of("total", total.toJson())
-                .put("keys", keys.toJson(mayRead))
-                .put("prefixes", prefixes.toJson(mayRead))
-                .put("users", users.toJson(name -> isOperator || name.equals(reader.name())))
-                .put("addresses", addresses.toJson(address -> isOperator));
+                .put("keys", keys.toJson(mayRead, total))
+                .put("prefixes", prefixes.toJson(mayRead, total))
+                .put("users", users.toJson(name -> isOperator || name.equals(reader.name()), total))
+                .put("addresses", addresses.toJson(address -> isOperator, total));
     }
 
     void write(ByteWriter out) {
@@ -112,7 +112,8 @@ final class ActivityPeriod {
         ActivityPeriod period = new ActivityPeriod();
         period.counts.addAll(ActivityCounts.read(in));
         period.total = RequestLoad.read(in);
-        period.tables.forEach(table -> in.readMap(ByteReader::readString, RequestLoad::read).forEach(table::add));
+        period.tables.forEach(
+                table -> in.readMap(ByteReader::readString, RequestLoad::read).forEach(table::add));
         return period;
     }
 }

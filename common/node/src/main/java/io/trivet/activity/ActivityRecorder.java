@@ -1,41 +1,38 @@
 package io.trivet.activity;
 
-import io.trivet.core.data.Bytes;
-import java.util.concurrent.ConcurrentHashMap;
-import io.trivet.http.backend.FinishedRequest;
-import java.util.HashMap;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.lang.management.ManagementFactory;
-import java.util.Map;
-import io.trivet.telemetry.Metrics;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeMap;
-import io.vertx.core.Vertx;
 import com.sun.management.OperatingSystemMXBean;
 import io.trivet.activity.ActivityCounts.Count;
 import io.trivet.activity.ActivityCounts.Histogram;
+import io.trivet.core.data.Bytes;
+import io.trivet.http.backend.FinishedRequest;
+import io.trivet.telemetry.Metrics;
+import io.vertx.core.Vertx;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Keeps this node's counts for 15 minutes, and its heaviest names for one. It belongs to the main event loop. */
 public final class ActivityRecorder {
     static final long STEP_MILLIS = 10_000;
     static final int STEPS = 90;
+    static final int STEPS_PER_MINUTE = 6;
 
-    private static final int STEPS_PER_MINUTE = 6;
     private static final long MAX_PAUSE_MILLIS = 1_000;
 
     private final Metrics metrics;
     private final LongSupplier wallClock;
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-    /** Each event loop fills its own period, so that the loops do not compete for one lock. */
-    private final Map<Thread, ActivityPeriod> uncollected = new ConcurrentHashMap<>();
-
-    private final NavigableMap<Long, ActivityPeriod> minute = new TreeMap<>();
+    private final Map<Long, ActivityPeriod> minute = new HashMap<>();
     private final Map<Long, ActivityCounts> steps = new HashMap<>();
     private final Map<String, Double> lastTotals = new HashMap<>();
+    // Each event loop fills its own period, so that the loops do not compete for one lock.
+    private final Map<Thread, ActivityPeriod> uncollected = new ConcurrentHashMap<>();
     private ActivityPeriod current = new ActivityPeriod();
 
     public ActivityRecorder(Metrics metrics, LongSupplier wallClock) {
@@ -47,8 +44,7 @@ public final class ActivityRecorder {
     /** Any thread may call this. */
     public void record(FinishedRequest request) {
         uncollected.compute(
-                Thread.currentThread(),
-                (thread, period) -> (period == null ? new ActivityPeriod() : period).record(request));
+                Thread.currentThread(), (loop, own) -> (own == null ? new ActivityPeriod() : own).record(request));
     }
 
     /** Runs until the verticle is undeployed. Regular samples could miss regular stops, such as CPU throttling. */
@@ -65,17 +61,13 @@ public final class ActivityRecorder {
     void sample(long delayMicros) {
         current.counts.record(Histogram.EVENT_LOOP_DELAY, delayMicros);
         current.counts.add(Count.CPU_MICROS, (long) increase("cpu", system.getProcessCpuTime() / 1e3));
-        current.counts.add(Count.FAILOVERS, (long) increase("failovers"));
-        double commits = increase("store.statements");
-        double commitSeconds = increase("store.commit.seconds");
+        current.counts.add(Count.FAILOVERS, (long) increase("failovers", metrics.sumOfCounters("failovers")));
+        double commits = increase("commits", metrics.sumOfCounters("store.statements"));
+        double commitSeconds = increase("commit time", metrics.sumOfCounters("store.commit.seconds"));
         if (commits > 0) {
             current.counts.record(Histogram.COMMIT, (long) (1e6 * commitSeconds / commits));
         }
         collect();
-    }
-
-    private double increase(String counter) {
-        return increase(counter, metrics.sumOfCounters(counter));
     }
 
     /** The counters of the store start again with each connection. */
@@ -98,8 +90,7 @@ public final class ActivityRecorder {
         collect();
         ActivityPeriod sum = new ActivityPeriod();
         minute.values().forEach(sum::addAll);
-        long millis = Math.max(1, wallClock.getAsLong() - minute.firstKey() * STEP_MILLIS);
-        return new NodeActivity(sum, millis, steps, gauges()).encode();
+        return new NodeActivity(sum, steps, gauges()).encode();
     }
 
     private Map<String, Long> gauges() {

@@ -1,18 +1,20 @@
 package io.trivet.activity;
 
+import static io.trivet.activity.ActivityRecorder.STEP_MILLIS;
+
+import io.trivet.activity.ActivityCounts.Histogram;
+import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
+import io.trivet.http.backend.NodeStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.trivet.core.topology.NodeHealth;
-import io.trivet.http.backend.NodeStatus;
 import java.util.Optional;
-import io.trivet.core.upgrade.Release;
 import java.util.TreeMap;
-import io.trivet.auth.User;
-import io.trivet.activity.ActivityCounts.Histogram;
 
 /** Adds up the answers of all nodes, and compares the nodes. Any thread may read the result. */
 public final class ClusterActivity {
@@ -27,11 +29,12 @@ public final class ClusterActivity {
     /** @param snapshots by name, the answer of each node that has answered */
     public ClusterActivity(String self, List<NodeStatus> expected, Map<String, Bytes> snapshots, long nowMillis) {
         snapshots.forEach((name, bytes) -> nodes.put(name, NodeActivity.decode(bytes)));
+        long minuteMillis = (ActivityRecorder.STEPS_PER_MINUTE - 1) * STEP_MILLIS + nowMillis % STEP_MILLIS;
         JsonArray figures = new JsonArray();
         JsonArray findings = new JsonArray();
         nodes.forEach((name, node) -> {
             minute.addAll(node.minute());
-            figures.add(node.toJson(name));
+            figures.add(node.toJson(name, minuteMillis / 1e3));
             // A slow node also sees its commits late, so these say nothing about its disk.
             compare(name, Histogram.EVENT_LOOP_DELAY, "slow_node", name + " is slow: its tasks wait")
                     .or(() -> compare(name, Histogram.COMMIT, "slow_disk", name + " has a slow disk: its commits take"))
@@ -42,8 +45,8 @@ public final class ClusterActivity {
                 .map(status -> JsonObject.of("node", status.node().name(), "reason", explainSilence(status)))
                 .toList());
         forAllUsers = JsonObject.of("answered_by", self, "missing", missing, "findings", findings, "nodes", figures)
-                .put("step_seconds", ActivityRecorder.STEP_MILLIS / 1_000)
-                .put("series", series(nowMillis / ActivityRecorder.STEP_MILLIS));
+                .put("step_seconds", STEP_MILLIS / 1_000)
+                .put("series", series(nowMillis / STEP_MILLIS));
     }
 
     /** An older node must not be asked, because it would drop the whole batch of messages. */
@@ -71,7 +74,10 @@ public final class ClusterActivity {
         if (nodes.get(name).minute().counts.samples(histogram) < MIN_SAMPLES) {
             return Optional.empty();
         }
-        List<Long> all = nodes.values().stream().flatMap(node -> node.typicalMicros(histogram).stream()).sorted().toList();
+        List<Long> all = nodes.values().stream()
+                .flatMap(node -> node.typicalMicros(histogram).stream())
+                .sorted()
+                .toList();
         long median = all.get((all.size() - 1) / 2);
         return nodes.get(name)
                 .typicalMicros(histogram)
@@ -82,7 +88,7 @@ public final class ClusterActivity {
     }
 
     private JsonArray series(long currentStep) {
-        long seconds = ActivityRecorder.STEP_MILLIS / 1_000;
+        long seconds = STEP_MILLIS / 1_000;
         JsonArray series = new JsonArray();
         for (long step = currentStep - ActivityRecorder.STEPS; step < currentStep; step++) {
             ActivityCounts sum = new ActivityCounts();

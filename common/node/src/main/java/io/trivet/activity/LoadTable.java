@@ -1,13 +1,10 @@
 package io.trivet.activity;
 
-import java.util.Comparator;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.function.ToLongFunction;
+
 /**
  * The load of the heaviest names. A full table forgets its lighter half, so a figure can be too low but never too high.
  * A name with 3 % of the requests, bytes or time always stays, because fewer than half of the names can have that much.
@@ -18,7 +15,7 @@ record LoadTable(Map<String, RequestLoad> loads) {
     /** No key is longer, but the prefix of a list may be. */
     private static final int MAX_NAME_CHARS = 1_024;
 
-    private static final int SHOWN_PER_MEASURE = 10;
+    private static final int SHOWN_NAMES = 30;
 
     void add(String name, RequestLoad load) {
         if (name.length() <= MAX_NAME_CHARS) {
@@ -31,22 +28,20 @@ record LoadTable(Map<String, RequestLoad> loads) {
 
     private void forgetLighterHalf() {
         RequestLoad total = loads.values().stream().reduce(RequestLoad.NONE, RequestLoad::plus);
-        double[] shares = loads.values().stream().mapToDouble(load -> load.shareOf(total)).sorted().toArray();
+        double[] shares = loads.values().stream()
+                .mapToDouble(load -> load.shareOf(total))
+                .sorted()
+                .toArray();
         loads.values().removeIf(load -> load.shareOf(total) <= shares[shares.length / 2]);
     }
 
-    /** Returns the heaviest visible names by each of the three measures. */
-    JsonArray toJson(Predicate<String> isVisible) {
-        List<String> names = loads.keySet().stream().filter(isVisible).sorted().toList();
-        return new JsonArray(Stream.of(descending(RequestLoad::requests), descending(RequestLoad::bytes), descending(RequestLoad::micros))
-                .flatMap(order -> names.stream().sorted(order).limit(SHOWN_PER_MEASURE))
-                .distinct()
-                .sorted(descending(RequestLoad::micros))
-                .map(name -> JsonObject.of("name", name).mergeIn(loads.get(name).toJson()))
+    JsonArray toJson(Predicate<String> isVisible, RequestLoad total) {
+        return new JsonArray(loads.keySet().stream()
+                .filter(isVisible)
+                .sorted(Comparator.comparingDouble(name -> -loads.get(name).shareOf(total)))
+                .limit(SHOWN_NAMES)
+                .sorted(Comparator.comparingLong(name -> -loads.get(name).micros()))
+                .map(name -> loads.get(name).toJson().put("name", name))
                 .toList());
-    }
-
-    private Comparator<String> descending(ToLongFunction<RequestLoad> measure) {
-        return Comparator.comparingLong(name -> -measure.applyAsLong(loads.get(name)));
     }
 }

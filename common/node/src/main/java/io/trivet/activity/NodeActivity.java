@@ -1,29 +1,27 @@
 package io.trivet.activity;
 
+import io.trivet.activity.ActivityCounts.Count;
+import io.trivet.activity.ActivityCounts.Histogram;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;
-import io.trivet.activity.ActivityCounts.Count;
-import io.trivet.activity.ActivityCounts.Histogram;
 
 /**
  * The answer of one node.
  *
- * @param minuteMillis the exact length of the last minute, which starts with a step
  * @param steps by the number of steps since 1970
  * @param gauges by the names of their JSON fields
  */
-record NodeActivity(ActivityPeriod minute, long minuteMillis, Map<Long, ActivityCounts> steps, Map<String, Long> gauges) {
+record NodeActivity(ActivityPeriod minute, Map<Long, ActivityCounts> steps, Map<String, Long> gauges) {
     /** The 75th percentile ignores a single pause, and shows a lasting change after a quarter of a minute. */
     Optional<Long> typicalMicros(Histogram histogram) {
         return minute.counts.percentileMicros(histogram, 75);
     }
 
-    JsonObject toJson(String name) {
-        double seconds = minuteMillis / 1e3;
+    JsonObject toJson(String name, double seconds) {
         JsonObject json = JsonObject.of("name", name)
                 .mergeIn(minute.counts.requestsToJson(seconds))
                 .put("cpu_percent", Math.round(100 * minute.counts.get(Count.CPU_MICROS) / 1e6 / seconds));
@@ -36,7 +34,6 @@ record NodeActivity(ActivityPeriod minute, long minuteMillis, Map<Long, Activity
     Bytes encode() {
         ByteWriter out = new ByteWriter();
         minute.write(out);
-        out.writeVarint(minuteMillis);
         out.writeMap(steps, ByteWriter::writeVarint, (to, counts) -> counts.write(to));
         out.writeMap(gauges, ByteWriter::writeString, ByteWriter::writeVarint);
         return Bytes.of(out.toByteArray());
@@ -46,7 +43,6 @@ record NodeActivity(ActivityPeriod minute, long minuteMillis, Map<Long, Activity
         ByteReader in = new ByteReader(bytes.array());
         return new NodeActivity(
                 ActivityPeriod.read(in),
-                in.readVarint(),
                 in.readMap(ByteReader::readVarint, ActivityCounts::read),
                 in.readMap(ByteReader::readString, ByteReader::readVarint));
     }

@@ -4,6 +4,7 @@ import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.vertx.core.json.JsonObject;
 import java.util.stream.LongStream;
+
 /** The work that a key, a prefix, a user or an address has caused. */
 record RequestLoad(long requests, long bytes, long micros) {
     static final RequestLoad NONE = new RequestLoad(0, 0, 0);

@@ -1,9 +1,9 @@
 package io.trivet.doctor;
 
 import io.trivet.activity.ActivityRecorder;
-import io.trivet.core.data.Bytes;
 import io.trivet.activity.ClusterActivity;
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.site.SiteStatus;
@@ -57,7 +57,8 @@ public final class Doctor {
             NodeList nodeList,
             ClusterInfo cluster,
             Predicate<String> isRelayed,
-            InventorySource inventory, ActivityRecorder recorder) {
+            InventorySource inventory,
+            ActivityRecorder recorder) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
         this.systemClock = systemClock;
@@ -101,8 +102,10 @@ public final class Doctor {
         long now = scheduler.wallClockMillis();
         Map<String, Bytes> snapshots = new TreeMap<>(Map.of(self(), recorder.snapshot()));
         List<Future<Bytes>> answers = otherLiveNodes().stream()
-                .filter(node -> ClusterActivity.isRecordedBy(node.heartbeat().node().release()))
-                .map(node -> ask(node, new RpcRequest.GetActivity()).map(answer -> snapshots.put(node.name(), answer.snapshot())))
+                .filter(node ->
+                        ClusterActivity.isRecordedBy(node.heartbeat().node().release()))
+                .map(node -> ask(node, new RpcRequest.GetActivity())
+                        .map(answer -> snapshots.put(node.name(), answer.snapshot())))
                 .toList();
         return Future.join(answers)
                 .otherwiseEmpty()

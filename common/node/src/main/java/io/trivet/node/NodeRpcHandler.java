@@ -48,7 +48,9 @@ final class NodeRpcHandler implements RpcHandler {
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
         if (request instanceof RpcRequest.GetMap) {
             return Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
-        } else if (request instanceof RpcRequest.GetFacts || request instanceof RpcRequest.GetInventory || request instanceof RpcRequest.GetActivity) {
+        } else if (request instanceof RpcRequest.GetFacts
+                || request instanceof RpcRequest.GetInventory
+                || request instanceof RpcRequest.GetActivity) {
             return doctor.handle(from, request);
         } else if (request instanceof RpcRequest.GetClock) {
             return Future.succeededFuture(new RpcResponse.Clock(systemMillis.getAsLong()));

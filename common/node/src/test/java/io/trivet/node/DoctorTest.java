@@ -1,12 +1,12 @@
 package io.trivet.node;
 
-import io.trivet.activity.ActivityRecorder;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.trivet.activity.ActivityRecorder;
 import io.trivet.doctor.Doctor;
 import io.trivet.doctor.InventorySource;
 import io.trivet.membership.ClusterMapTracker;
@@ -56,7 +56,8 @@ final class DoctorTest {
                     node.nodeList(),
                     cluster,
                     address -> false,
-                    inventory, new ActivityRecorder(new Metrics("w" + number), node.scheduler()::wallClockMillis)));
+                    inventory,
+                    new ActivityRecorder(new Metrics("w" + number), node.scheduler()::wallClockMillis)));
             doctors.get(index).includePostgres(() -> query("server" + index / 2));
         }
     }

@@ -102,7 +102,9 @@ public final class Metrics {
 
     /** Adds up all series of a {@link #functionCounter}. */
     public double sumOfCounters(String name) {
-        return registry.find(PREFIX + name).functionCounters().stream().mapToDouble(FunctionCounter::count).sum();
+        return registry.find(PREFIX + name).functionCounters().stream()
+                .mapToDouble(FunctionCounter::count)
+                .sum();
     }
 
     /** Returns all metrics in Prometheus' text format. */

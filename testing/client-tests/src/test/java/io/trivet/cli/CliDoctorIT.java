@@ -54,6 +54,7 @@ class CliDoctorIT {
             assertTrue(text.contains("Replicas are missing for 16 of 16 partitions."), text);
         });
         reportsAllNodesThatAnswer();
+        topShowsTheRequestsOfAnotherNode();
         statusNamesTheNodesThatDoNotServe();
     }
 
@@ -71,6 +72,15 @@ class CliDoctorIT {
             assertEquals("(hidden)", w2.getJsonObject("settings").getString("POSTGRES_PASSWORD"));
             assertTrue(w2.getString("metrics").contains("node=\"w2\""));
             assertTrue(w2.getString("threads").contains("at java.base"));
+        });
+    }
+
+    private void topShowsTheRequestsOfAnotherNode() {
+        Waits.within(Duration.ofMinutes(1)).untilAsserted(() -> {
+            trivet("put hot/key " + "x".repeat(10_000) + " --load-balancer --url " + cluster.url("w2"))
+                    .exits(0);
+            String text = trivet("top --sort bytes --load-balancer").out();
+            assertTrue(text.matches("(?s).*hot/key\n.*hot/\n.*127.0.0.1\n.*Not counted: w3 is down.*"), text);
         });
     }
 

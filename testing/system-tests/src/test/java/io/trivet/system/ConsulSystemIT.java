@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.cluster.ClientEventLoop;
@@ -18,6 +19,7 @@ import io.trivet.system.consul.ConsulClient.Reply;
 import io.trivet.system.consul.SessionLoad;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
+import io.trivet.system.upgrade.UnretriedCalls;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -91,6 +93,20 @@ class ConsulSystemIT {
                 fixture.log("History checked: %s.", load.stopAndVerify());
             });
         }
+    }
+
+    @Test
+    @Order(4)
+    void topCountsTheRequestsOfThisPort() {
+        ConsulClient consul = new ConsulClient(fixture.loop(), HttpAccess.PLAIN, Duration.ofMinutes(1));
+        UnretriedCalls calls = new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN);
+        fixture.inspector().awaitSettled();
+        Waits.within(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(500)).until(() -> {
+            consul.put(cluster.node("w2"), "/v1/kv/heavy/key", "x".repeat(100_000));
+            return calls.expect(200, cluster.node("w1"), "GET /v1/activity")
+                    .text()
+                    .contains("heavy/key");
+        });
     }
 
     /** A fault lasts for a random time, and then until the locks have changed hands despite it. */

@@ -109,6 +109,7 @@ class LastReleaseIT {
         checkOldFeatures();
         features.assertServed();
         features.awaitScrub(409);
+        assertTrue(next.trivet(cluster, "w1", "top").contains("Not counted: w2 runs Trivet 1.1.0"));
         checkFencingNumbers();
         addUser(next, "during", "--cluster");
         steps.upgrade("c1", "w2", "w3");

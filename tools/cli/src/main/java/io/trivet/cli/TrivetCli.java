@@ -1,7 +1,5 @@
 package io.trivet.cli;
 
-import io.trivet.cli.admin.TopCommand;
-import io.trivet.cli.keys.UsageCommand;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import io.trivet.api.TrivetException;
@@ -14,6 +12,7 @@ import io.trivet.cli.admin.RestoreCommand;
 import io.trivet.cli.admin.ScrubCommand;
 import io.trivet.cli.admin.SitesCommand;
 import io.trivet.cli.admin.StatusCommands;
+import io.trivet.cli.admin.TopCommand;
 import io.trivet.cli.admin.UpgradeCommand;
 import io.trivet.cli.admin.UsersCommand;
 import io.trivet.cli.admin.WorkerCommands;
@@ -28,6 +27,7 @@ import io.trivet.cli.keys.ListKeysCommand;
 import io.trivet.cli.keys.ListLocksCommand;
 import io.trivet.cli.keys.LockCommand;
 import io.trivet.cli.keys.TransactionCommand;
+import io.trivet.cli.keys.UsageCommand;
 import io.trivet.cli.keys.WatchKeysCommand;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.StandardStreams;

@@ -1,10 +1,10 @@
 package io.trivet.transport.message;
 
-import io.trivet.core.data.Bytes;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ScrubProgress;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.PullPage;

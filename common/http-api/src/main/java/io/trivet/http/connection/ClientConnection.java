@@ -1,6 +1,5 @@
 package io.trivet.http.connection;
 
-import java.net.InetSocketAddress;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -33,7 +32,6 @@ public final class ClientConnection {
     private final ConnectionAccount account;
     private final ConnectionBudget budget;
     private final Channel channel;
-    private final String address;
     private final RequestGate gate;
     private final ResponseQueue responses;
     private final IdleStateHandler idleTimeout;
@@ -55,7 +53,6 @@ public final class ClientConnection {
         this.account = account;
         this.budget = budget;
         this.channel = vertx.channel();
-        this.address = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getHostString() : "";
         this.gate = new RequestGate(account, tlsBytes, this::count);
         this.responses = new ResponseQueue(account, settings.timeouts().bodyMillis(), this::count);
         ChannelPipeline pipeline = channel.pipeline();
@@ -148,10 +145,6 @@ public final class ClientConnection {
     public ChannelFuture respondDirectly(byte[] head, byte[] body) {
         idleTimeout.resetWriteTimeout();
         return gate.respondDirectly(Unpooled.wrappedBuffer(head, body));
-    }
-
-    public String address() {
-        return address;
     }
 
     public boolean isOpen() {

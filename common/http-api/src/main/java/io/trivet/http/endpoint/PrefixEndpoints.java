@@ -1,6 +1,5 @@
 package io.trivet.http.endpoint;
 
-import java.util.function.Supplier;
 import static io.trivet.http.server.ProblemException.malformedParameter;
 
 import io.trivet.core.FutureSequence;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Counts and deletes the keys with a prefix, page by page. A request ends after half of its timeout. If keys remain,
@@ -49,7 +49,8 @@ public final class PrefixEndpoints {
 
     public Future<ApiResponse> count(ApiRequest request) {
         Walk walk = new Walk(request, Long.MAX_VALUE);
-        return walk.run(() -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> Future.succeededFuture(true));
+        return walk.run(
+                () -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> Future.succeededFuture(true));
     }
 
     public Future<ApiResponse> delete(ApiRequest request) {

@@ -1,9 +1,7 @@
 package io.trivet.http.server;
 
-import io.trivet.http.backend.FinishedRequest;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import io.trivet.auth.Privilege;
+import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.server.RequestBodyReader.Body;
 import io.trivet.http.server.RequestMemory.Ticket;
@@ -13,7 +11,9 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -240,7 +240,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                     isLongPoll,
                     status,
                     caller.map(known -> known.user().name()).orElse("(unauthenticated)"),
-                    connection.address(),
+                    http.remoteAddress() == null ? "" : http.remoteAddress().hostAddress(),
                     // A user must not plant names among the keys of others.
                     caller.filter(known -> status != 403).map(Caller::usedKeys).orElse(List.of()),
                     requestBytes + responseBytes,

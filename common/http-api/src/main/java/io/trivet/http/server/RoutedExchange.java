@@ -40,7 +40,9 @@ final class RoutedExchange extends HttpExchange {
             return;
         }
         int status = response.status();
-        Future<Void> ended = server.writer.send(request, response).onComplete(sent -> onSent(status, request.response().bytesWritten()));
+        Future<Void> ended = server.writer
+                .send(request, response)
+                .onComplete(sent -> onSent(status, request.response().bytesWritten()));
         response.stream().ifPresent(stream -> endWhenRevoked(stream, ended));
     }
 }

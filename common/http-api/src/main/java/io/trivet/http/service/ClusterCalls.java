@@ -157,11 +157,15 @@ public final class ClusterCalls {
     /** Fails only if the transaction has changed nothing, or after a bug. */
     public Future<TransactionOutcome> run(Caller caller, TransactionRequest transaction) {
         int smallReads = Math.min(transaction.maxReadBytes(), SMALL_BYTES);
-        return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0).andThen(done -> {
-            if (done.result() instanceof TransactionOutcome.Decided decided) {
-                decided.reads().forEach((key, row) -> caller.noteValue(key, row.state().content().length()));
-            }
-        });
+        return new TransactionRun(caller, transaction)
+                .run(smallReads, transaction.stored(), 0)
+                .andThen(done -> {
+                    if (done.result() instanceof TransactionOutcome.Decided decided) {
+                        decided.reads()
+                                .forEach((key, row) -> caller.noteValue(
+                                        key, row.state().content().length()));
+                    }
+                });
     }
 
     /** Runs a transaction again if its values turn out to be large. */

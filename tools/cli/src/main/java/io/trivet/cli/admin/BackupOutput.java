@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Shows the progress and the results of the commands for backups. */
-final class BackupOutput implements ProgressListener {
+public final class BackupOutput implements ProgressListener {
     private static final long TERMINAL_INTERVAL_MILLIS = 100;
     private static final long LOG_INTERVAL_MILLIS = 5_000;
     private static final long ESTIMATE_AFTER_MILLIS = 2_000;
@@ -117,7 +117,7 @@ final class BackupOutput implements ProgressListener {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    private static String size(long bytes) {
+    public static String size(long bytes) {
         return bytes < 1_000_000
                 ? count(bytes) + (bytes == 1 ? " byte" : " bytes")
                 : String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);

@@ -1,15 +1,15 @@
 package io.trivet.cli.admin;
 
-import io.trivet.cli.terminal.AlignedTable;
-import io.trivet.cli.terminal.ByteSize;
-import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.connection.ClientCommand;
-import java.util.Comparator;
-import io.vertx.core.json.JsonObject;
-import java.util.Locale;
-import java.util.Map;
 import static io.trivet.cli.admin.StatusCommands.objects;
 
+import io.trivet.cli.connection.ClientCommand;
+import io.trivet.cli.terminal.AlignedTable;
+import io.trivet.cli.terminal.CliFailure;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,7 +24,8 @@ public final class TopCommand extends ClientCommand {
     private static final long REFRESH_MILLIS = 2_000;
     private static final int ROWS = 5;
     private static final String CLEAR_SCREEN = "\033[H\033[J";
-    private static final Map<String, String> FIELDS = Map.of("time", "micros", "requests", "requests", "bytes", "bytes");
+    private static final Map<String, String> FIELDS =
+            Map.of("time", "micros", "requests", "requests", "bytes", "bytes");
 
     @Option(names = "--sort", paramLabel = "COLUMN", description = "time, requests or bytes. Default: time.")
     private String sort = "time";
@@ -34,18 +35,14 @@ public final class TopCommand extends ClientCommand {
         if (!FIELDS.containsKey(sort)) {
             throw CliFailure.usage("--sort must be time, requests or bytes.");
         }
-        JsonObject activity = client.admin().activity().await();
-        if (shared.json()) {
-            streams.printJson(activity);
-            return 0;
-        }
-        while (streams.outputIsTerminal()) {
+        while (streams.outputIsTerminal() && !shared.json()) {
+            JsonObject activity = client.admin().activity().await();
             streams.printUnescaped(CLEAR_SCREEN + "The last minute, by " + sort + ". Press Ctrl-C to stop.\n");
             print(activity);
             vertx.timer(REFRESH_MILLIS).await();
-            activity = client.admin().activity().await();
         }
-        print(activity);
+        Consumer<JsonObject> output = shared.json() ? streams::printJson : this::print;
+        output.accept(client.admin().activity().await());
         return 0;
     }
 
@@ -56,8 +53,9 @@ public final class TopCommand extends ClientCommand {
         printLoads(activity, "users", "USER");
         printLoads(activity, "addresses", "ADDRESS");
         printNodes(activity);
-        objects(activity, "missing").forEach(node -> streams.printFields(
-                "Not counted: " + node.getString("node") + " " + node.getString("reason") + "."));
+        objects(activity, "missing")
+                .forEach(node -> streams.printFields(
+                        "Not counted: " + node.getString("node") + " " + node.getString("reason") + "."));
         objects(activity, "findings").forEach(finding -> streams.printFields(finding.getString("description")));
     }
 
@@ -72,37 +70,34 @@ public final class TopCommand extends ClientCommand {
                         100 * load.getLong(field) / total + " %",
                         BackupOutput.count(load.getLong("requests")),
                         size(load, "bytes"),
-                        time(load, "micros"),
+                        String.format(Locale.ROOT, "%,.2f s", load.getLong("micros") / 1e6),
                         load.getString("name").isEmpty() ? "(all keys)" : load.getString("name")));
         table.print(streams);
         streams.printUnescaped("");
     }
 
     private void printNodes(JsonObject activity) {
-        AlignedTable table = new AlignedTable()
-                .row("NODE", "REQ/S", "MEDIAN", "P99", "CPU", "DELAY", "COMMIT", "HEAP", "DISK FREE");
-        objects(activity, "nodes").forEach(node -> table.row(
-                node.getString("name"),
-                Math.round(node.getDouble("requests_per_second")),
-                time(node, "p50_micros"),
-                time(node, "p99_micros"),
-                node.getLong("cpu_percent") + " %",
-                time(node, "delay_micros"),
-                time(node, "commit_micros"),
-                100 * node.getLong("heap_used_bytes") / node.getLong("heap_max_bytes") + " %",
-                size(node, "disk_free_bytes")));
+        AlignedTable table =
+                new AlignedTable().row("NODE", "REQ/S", "MEDIAN", "P99", "CPU", "DELAY", "COMMIT", "HEAP", "DISK FREE");
+        objects(activity, "nodes")
+                .forEach(node -> table.row(
+                        node.getString("name"),
+                        Math.round(node.getDouble("requests_per_second")),
+                        time(node, "p50_micros"),
+                        time(node, "p99_micros"),
+                        node.getLong("cpu_percent") + " %",
+                        time(node, "delay_micros"),
+                        time(node, "commit_micros"),
+                        100 * node.getLong("heap_used_bytes") / node.getLong("heap_max_bytes") + " %",
+                        size(node, "disk_free_bytes")));
         table.print(streams);
     }
 
     private static String size(JsonObject json, String field) {
-        return json.containsKey(field) ? ByteSize.format(json.getLong(field)) : "";
+        return json.containsKey(field) ? BackupOutput.size(json.getLong(field)) : "";
     }
 
     private static String time(JsonObject json, String field) {
-        if (!json.containsKey(field)) {
-            return "";
-        }
-        double millis = json.getLong(field) / 1e3;
-        return millis < 1_000 ? String.format(Locale.ROOT, "%.1f ms", millis) : String.format(Locale.ROOT, "%.1f s", millis / 1e3);
+        return json.containsKey(field) ? String.format(Locale.ROOT, "%.1f ms", json.getLong(field) / 1e3) : "";
     }
 }

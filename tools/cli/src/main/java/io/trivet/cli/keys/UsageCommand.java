@@ -1,17 +1,16 @@
 package io.trivet.cli.keys;
 
-import io.trivet.cli.terminal.AlignedTable;
-import io.trivet.cli.terminal.ByteSize;
-import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.connection.ClientCommand;
-import java.util.Comparator;
-import io.vertx.core.json.JsonObject;
 import io.trivet.api.KeyValue;
-import java.util.List;
 import io.trivet.api.ListOptions;
+import io.trivet.cli.admin.BackupOutput;
+import io.trivet.cli.connection.ClientCommand;
+import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.MoveProgressBar;
-import java.util.NavigableSet;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,19 +19,18 @@ import picocli.CommandLine.Parameters;
 /** Adds up a list without values. The keys of a folder arrive together, so only the largest folders need memory. */
 @Command(
         description = {
-            "Shows the keys and bytes of each folder.",
+            "Shows the keys and bytes of the largest folders.",
             "It counts keys and values once, without replicas. The time grows with the number of keys."
         },
         footer = {"  trivet usage", "  trivet usage logs/", "  trivet usage --delimiter :"})
 public final class UsageCommand extends ClientCommand {
+    private static final int ROWS = 100;
+
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of the keys. Default: all keys.")
     private String prefix = "";
 
     @Option(names = "--delimiter", paramLabel = "TEXT", description = "The text that ends a folder. Default: /")
     private String delimiter = "/";
-
-    @Option(names = "--limit", paramLabel = "N", description = "Shows the N largest folders or keys. Default: 20.")
-    private int limit = 20;
 
     private final NavigableSet<Usage> largest =
             new TreeSet<>(Comparator.comparingLong(Usage::bytes).reversed().thenComparing(Usage::name));
@@ -41,22 +39,20 @@ public final class UsageCommand extends ClientCommand {
 
     private record Usage(String name, long keys, long bytes) {
         Usage plus(KeyValue entry) {
-            return new Usage(name, keys + 1, bytes + entry.key().getBytes(StandardCharsets.UTF_8).length + entry.size());
+            return new Usage(
+                    name, keys + 1, bytes + entry.key().getBytes(StandardCharsets.UTF_8).length + entry.size());
         }
     }
 
     @Override
     protected int run() {
-        if (limit < 1 || delimiter.isEmpty()) {
-            throw CliFailure.usage("--limit must be at least 1, and --delimiter must not be empty.");
-        }
         int keysPerUpdate = streams.errorIsTerminal() ? 1_000 : 100_000;
         ListOptions list = new ListOptions().setValues(false);
         try (MoveProgressBar progress = new MoveProgressBar("", streams.errorWriter(), streams.errorIsTerminal())) {
             ListKeysCommand.forEachKey(client, prefix, list, Long.MAX_VALUE, none -> {}, entry -> {
                 add(entry);
                 if (total.keys % keysPerUpdate == 0) {
-                    progress.show("Counted " + total.keys + " keys with " + ByteSize.format(total.bytes) + ".");
+                    progress.show("Counted " + total.keys + " keys with " + BackupOutput.size(total.bytes) + ".");
                 }
             });
         }
@@ -73,7 +69,7 @@ public final class UsageCommand extends ClientCommand {
         largest.remove(folder);
         folder = folder.plus(entry);
         largest.add(folder);
-        if (largest.size() > limit) {
+        if (largest.size() > ROWS) {
             largest.pollLast();
         }
         total = total.plus(entry);
@@ -88,7 +84,7 @@ public final class UsageCommand extends ClientCommand {
             return;
         }
         AlignedTable table = new AlignedTable().row("BYTES", "KEYS", "NAME");
-        largest.forEach(row -> table.row(ByteSize.format(row.bytes), row.keys, row.name));
-        table.row(ByteSize.format(total.bytes), total.keys, total.name).print(streams);
+        largest.forEach(row -> table.row(BackupOutput.size(row.bytes), row.keys, row.name));
+        table.row(BackupOutput.size(total.bytes), total.keys, total.name).print(streams);
     }
 }

@@ -1,0 +1,186 @@
+package io.trivet.activity;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.auth.User;
+import io.trivet.auth.UserRole;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.NodeHealth;
+import io.trivet.core.upgrade.Release;
+import io.trivet.http.backend.FinishedRequest;
+import io.trivet.http.backend.FinishedRequest.Key;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.telemetry.Metrics;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Records requests on two nodes, and reads the sum as a user would. */
+final class ActivityTest {
+    private static final String KEY = "/v1/kv/{key}";
+
+    private long now = 1_800_000_000_000L;
+    private final Node w1 = new Node();
+    private final Node w2 = new Node();
+
+    private final class Node {
+        private final Metrics metrics = new Metrics("node");
+        private final ActivityRecorder recorder = new ActivityRecorder(metrics, () -> now);
+        private double commits;
+        private double commitSeconds;
+
+        Node() {
+            metrics.functionCounter("store.statements", "", () -> commits);
+            metrics.functionCounter("store.commit.seconds", "", () -> commitSeconds);
+        }
+
+        void read(String user, String key, long bytes, long micros) {
+            recorder.record(request(KEY, user, bytes, micros, new Key(key, false, 0)));
+        }
+
+        void sample(int times, long delayMillis, long commitMillis) {
+            for (int i = 0; i < times; i++) {
+                commits++;
+                commitSeconds += commitMillis / 1e3;
+                recorder.sample(delayMillis * 1_000);
+            }
+        }
+    }
+
+    private static FinishedRequest request(String route, String user, long bytes, long micros, Key... keys) {
+        return new FinishedRequest(route, true, false, 200, user, "10.0.0.1", List.of(keys), bytes, micros);
+    }
+
+    private JsonObject seenBy(User reader, NodeStatus... expected) {
+        Map<String, Bytes> answers = Map.of("w1", w1.recorder.snapshot(), "w2", w2.recorder.snapshot());
+        return new ClusterActivity("w1", List.of(expected), answers, now).toJson(reader);
+    }
+
+    private List<Object> column(String list, String field) {
+        return column(seenBy(User.ANONYMOUS), list, field);
+    }
+
+    private static List<Object> column(JsonObject activity, String list, String field) {
+        return activity.getJsonArray(list).stream()
+                .map(row -> ((JsonObject) row).getValue(field))
+                .toList();
+    }
+
+    @Test
+    void heavyKeysSurviveAFloodOfDistinctKeys() {
+        for (int i = 0; i < 20_000; i++) {
+            Node node = i < 10_000 ? w1 : w2;
+            node.read("user" + i, "scan/" + i + "/key", 100, 1_000);
+            if (i % 20 == 0) {
+                node.read("shop", "frequent", 1, 1);
+            }
+            if (i % 10_000 == 5_000) {
+                node.read("shop", "large", 500_000, 1);
+                node.read("shop", "slow", 1, 5_000_000);
+            }
+        }
+        w1.read("shop", "x".repeat(50_000), 1, 9_000_000);
+
+        List<Object> keys = column("keys", "name");
+        assertEquals("slow", keys.get(0));
+        assertEquals(1_000L, column("keys", "requests").get(keys.indexOf("frequent")));
+        assertEquals(1_000_000L, column("keys", "bytes").get(keys.indexOf("large")));
+        assertEquals(20_000L, column("prefixes", "requests").get(0));
+        assertTrue(w1.recorder.snapshot().length() < 3 * LoadTable.CAPACITY * 25);
+    }
+
+    @Test
+    void aBatchChargesALargeValueToItsKey() {
+        w1.recorder.record(request(
+                "/v1/batch", "shop", 100_200, 10, new Key("a:b/large", false, 100_000), new Key("a:c", false, 0)));
+
+        assertEquals(List.of(100_100L, 100L), column("keys", "bytes"));
+        assertEquals(List.of("a:", "a:b/"), column("prefixes", "name"));
+        assertEquals(List.of(2L), column("users", "requests"));
+    }
+
+    @Test
+    void aReaderSeesOnlyItsKeysAndOnlyAnOperatorSeesOthers() {
+        w1.read("ann", "shop/eu/cart", 1, 2);
+        w2.read("bob", "shop/us/cart", 1, 1);
+        for (UserRole role : List.of(UserRole.VIEWER, UserRole.BACKUP, UserRole.OPERATOR)) {
+            JsonObject seen = seenBy(User.of("ann", role, Optional.of(List.of("shop/eu/")), Optional.empty()));
+
+            assertEquals(List.of("shop/eu/cart"), column(seen, "keys", "name"));
+            assertEquals(List.of("shop/eu/"), column(seen, "prefixes", "name"));
+            assertEquals("ann", column(seen, "users", "name").get(0));
+            assertEquals(role == UserRole.OPERATOR, seen.encode().contains("bob"));
+            assertEquals(role == UserRole.OPERATOR, seen.encode().contains("10.0.0.1"));
+        }
+    }
+
+    @Test
+    void theSeriesAddsUpAllNodesWithoutTheTimeOfLongPolls() {
+        IntStream.range(0, 18).forEach(i -> w1.read("shop", "a", 1, 1_000));
+        w2.read("shop", "a", 1, 80_000);
+        w2.recorder.record(new FinishedRequest(KEY, true, true, 503, "shop", "", List.of(), 0, 30_000_000));
+        w2.metrics.functionCounter("failovers", "", () -> 3);
+        w2.sample(2, 0, 0);
+        now += 10_000;
+
+        JsonObject step = seenBy(User.ANONYMOUS).getJsonArray("series").getJsonObject(89);
+        assertEquals(2, step.getJsonObject("kinds").getDouble("read"));
+        assertEquals(0.1, step.getDouble("errors_per_second"));
+        assertEquals(3, step.getLong("failovers"));
+        assertEquals(1_000, step.getDouble("p50_micros"), 100);
+        assertEquals(80_000, step.getDouble("p99_micros"), 8_000);
+        assertEquals(List.of(98_000L), column("users", "micros"));
+    }
+
+    @Test
+    void namesLastAMinuteAndCountsAQuarterOfAnHour() {
+        w1.read("shop", "a", 1, 1);
+        now += 59_000;
+        assertEquals(List.of("a"), column("keys", "name"));
+        now += 1_000;
+        assertEquals(List.of(), column("keys", "name"));
+        now += 840_000;
+        assertEquals(0.1, column("series", "requests_per_second").get(0));
+        now += 910_000;
+        assertEquals(1, NodeActivity.decode(w1.recorder.snapshot()).steps().size());
+    }
+
+    @Test
+    void tellsASlowDiskFromASlowNodeAndFromOnePause() {
+        w1.sample(30, 1, 1);
+        w2.sample(30, 1, 1);
+        w2.sample(1, 5_000, 5_000);
+        assertEquals(List.of(), column("findings", "kind"));
+        w2.sample(15, 1, 80);
+        assertEquals(List.of("slow_disk"), column("findings", "kind"));
+        w2.sample(30, 80, 80);
+        assertEquals(List.of("slow_node"), column("findings", "kind"));
+        assertEquals(List.of("w2"), column("findings", "node"));
+        w1.sample(30, 80, 80);
+        assertEquals(List.of(), column("findings", "kind"));
+    }
+
+    @Test
+    void saysWhyANodeIsMissing() {
+        JsonObject seen = seenBy(
+                User.ANONYMOUS,
+                status("w2", NodeHealth.UP, Release.OWN),
+                status("w3", NodeHealth.UP, Release.OWN),
+                status("w4", NodeHealth.DOWN, Release.OWN),
+                status("w5", NodeHealth.UP, new Release("1.1.0", 1, 2)));
+
+        assertEquals(
+                List.of("did not answer", "is down", "runs Trivet 1.1.0, which records no activity"),
+                column(seen, "missing", "reason"));
+    }
+
+    private static NodeStatus status(String name, NodeHealth health, Release release) {
+        NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), "", "", release);
+        return new NodeStatus(node, NodeStatus.Role.WORKER, health, 0, NodeStatus.Stats.UNKNOWN);
+    }
+}
