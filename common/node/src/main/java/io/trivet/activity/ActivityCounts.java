@@ -17,7 +17,7 @@ final class ActivityCounts {
 
     private static final int BUCKETS = 100;
 
-    /** The counters, and then the buckets of each histogram. Nodes exchange these indexes. */
+    /** The counters, and then the buckets of each histogram. Nodes exchange them in this order. */
     private final long[] values = new long[(1 + Histogram.values().length) * BUCKETS];
 
     enum Count {
@@ -50,8 +50,9 @@ final class ActivityCounts {
         return values[count.ordinal()];
     }
 
-    void addAll(ActivityCounts other) {
+    ActivityCounts addAll(ActivityCounts other) {
         Arrays.setAll(values, index -> values[index] + other.values[index]);
+        return this;
     }
 
     void record(Histogram histogram, long micros) {
@@ -89,22 +90,12 @@ final class ActivityCounts {
     }
 
     void write(ByteWriter out) {
-        List<Integer> used = IntStream.range(0, values.length)
-                .filter(index -> values[index] > 0)
-                .boxed()
-                .toList();
-        out.writeList(used, (to, index) -> {
-            to.writeVarint(index);
-            to.writeVarint(values[index]);
-        });
+        Arrays.stream(values).forEach(out::writeVarint);
     }
 
     static ActivityCounts read(ByteReader in) {
         ActivityCounts counts = new ActivityCounts();
-        for (int left = in.readCount(2); left > 0; left--) {
-            int index = in.readVarint(counts.values.length - 1);
-            counts.values[index] = in.readVarint();
-        }
+        Arrays.setAll(counts.values, index -> in.readVarint());
         return counts;
     }
 }

@@ -8,6 +8,7 @@ import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.FinishedRequest;
+import io.trivet.http.backend.FinishedRequest.Key;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,10 @@ import java.util.function.Predicate;
 /** The counts and the heaviest names of one period. */
 final class ActivityPeriod {
     private static final int PREFIX_LEVELS = 3;
+    // A busy event loop adds only a sample of its light requests to the tables, to save CPU.
+    private static final int EXACT_REQUESTS = 100;
+    private static final int SAMPLE_ONE_IN = 16;
+    private static final int LIGHT_BYTES = 16 << 10;
 
     final ActivityCounts counts = new ActivityCounts();
 
@@ -34,8 +39,14 @@ final class ActivityPeriod {
         if (!request.isLongPoll() && kind != Count.LIST && kind != Count.BATCH) {
             counts.record(Histogram.REQUEST, request.micros());
         }
-        long micros = request.isLongPoll() ? 0 : request.micros();
-        RequestLoad load = new RequestLoad(Math.max(1, request.keys().size()), request.bytes(), micros);
+        boolean isLight = request.keys().size() <= 1 && request.bytes() < LIGHT_BYTES;
+        int weight = isLight && counts.get(kind) > EXACT_REQUESTS ? SAMPLE_ONE_IN : 1;
+        // Unlike every 16th request, an irrational step also samples a repeating pattern of keys evenly.
+        if ((long) (counts.get(kind) * Math.E) % weight != 0) {
+            return this;
+        }
+        long micros = request.isLongPoll() ? 0 : weight * request.micros();
+        RequestLoad load = new RequestLoad(Math.max(weight, request.keys().size()), weight * request.bytes(), micros);
         total = total.plus(load);
         users.add(request.user(), load);
         addresses.add(request.address(), load);
@@ -61,14 +72,11 @@ final class ActivityPeriod {
     }
 
     /** Each key gets the bytes of its own large value, and an equal part of all else. */
-    private void divideAmongKeys(RequestLoad load, List<FinishedRequest.Key> used) {
-        long smallBytes = load.bytes();
-        for (FinishedRequest.Key key : used) {
-            smallBytes = Math.max(0, smallBytes - key.largeBytes());
-        }
-        for (FinishedRequest.Key key : used) {
-            long bytes = Math.min(load.bytes(), key.largeBytes()) + smallBytes / used.size();
-            RequestLoad part = new RequestLoad(1, bytes, load.micros() / used.size());
+    private void divideAmongKeys(RequestLoad load, List<Key> used) {
+        long largeBytes = used.stream().mapToLong(Key::largeBytes).sum();
+        for (Key key : used) {
+            long bytes = Math.min(load.bytes(), key.largeBytes()) + Math.max(0, load.bytes() - largeBytes) / used.size();
+            RequestLoad part = new RequestLoad(load.requests() / used.size(), bytes, load.micros() / used.size());
             (key.isPrefix() ? prefixes : keys).add(key.name(), part);
             addToFolders(key.name(), part);
         }

@@ -1,5 +1,6 @@
 package io.trivet.activity;
 
+import io.trivet.core.data.ByteWriter;
 import com.sun.management.OperatingSystemMXBean;
 import io.trivet.activity.ActivityCounts.Count;
 import io.trivet.activity.ActivityCounts.Histogram;
@@ -51,9 +52,9 @@ public final class ActivityRecorder {
     public void keepSampling(Vertx vertx) {
         long untilNextStep = STEP_MILLIS - wallClock.getAsLong() % STEP_MILLIS;
         long pauseMillis = Math.min(untilNextStep, ThreadLocalRandom.current().nextLong(1, MAX_PAUSE_MILLIS));
-        long dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+        long dueNanos = System.nanoTime() + pauseMillis * 1_000_000;
         vertx.setTimer(pauseMillis, timer -> {
-            sample(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
+            sample((System.nanoTime() - dueNanos) / 1_000);
             keepSampling(vertx);
         });
     }
@@ -85,12 +86,16 @@ public final class ActivityRecorder {
         steps.keySet().removeIf(step -> step < now - STEPS || step > now);
     }
 
-    /** Returns an encoded {@link NodeActivity}. */
+    /** Returns the bytes that {@link ClusterActivity} reads. */
     public Bytes snapshot() {
         collect();
         ActivityPeriod sum = new ActivityPeriod();
         minute.values().forEach(sum::addAll);
-        return new NodeActivity(sum, steps, gauges()).encode();
+        ByteWriter out = new ByteWriter();
+        sum.write(out);
+        out.writeMap(steps, ByteWriter::writeVarint, (to, counts) -> counts.write(to));
+        out.writeMap(gauges(), ByteWriter::writeString, ByteWriter::writeVarint);
+        return Bytes.of(out.toByteArray());
     }
 
     private Map<String, Long> gauges() {

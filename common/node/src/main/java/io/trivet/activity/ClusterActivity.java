@@ -1,5 +1,6 @@
 package io.trivet.activity;
 
+import io.trivet.core.data.ByteReader;
 import static io.trivet.activity.ActivityRecorder.STEP_MILLIS;
 
 import io.trivet.activity.ActivityCounts.Histogram;
@@ -21,25 +22,26 @@ public final class ClusterActivity {
     private static final long SLOW_MICROS = 20_000;
     private static final int SLOW_FACTOR = 4;
     private static final int MIN_SAMPLES = 20;
+    /** This percentile ignores a single pause, and shows a lasting change after a quarter of a minute. */
+    private static final int TYPICAL = 75;
 
-    private final Map<String, NodeActivity> nodes = new TreeMap<>();
+    private final Map<String, ActivityCounts> nodes = new TreeMap<>();
+    private final Map<Long, ActivityCounts> steps = new TreeMap<>();
     private final ActivityPeriod minute = new ActivityPeriod();
     private final JsonObject forAllUsers;
 
     /** @param snapshots by name, the answer of each node that has answered */
     public ClusterActivity(String self, List<NodeStatus> expected, Map<String, Bytes> snapshots, long nowMillis) {
-        snapshots.forEach((name, bytes) -> nodes.put(name, NodeActivity.decode(bytes)));
         long minuteMillis = (ActivityRecorder.STEPS_PER_MINUTE - 1) * STEP_MILLIS + nowMillis % STEP_MILLIS;
         JsonArray figures = new JsonArray();
+        snapshots.forEach((name, bytes) -> figures.add(add(name, new ByteReader(bytes.array()), minuteMillis / 1e3)));
         JsonArray findings = new JsonArray();
-        nodes.forEach((name, node) -> {
-            minute.addAll(node.minute());
-            figures.add(node.toJson(name, minuteMillis / 1e3));
+        for (String name : nodes.keySet()) {
             // A slow node also sees its commits late, so these say nothing about its disk.
             compare(name, Histogram.EVENT_LOOP_DELAY, "slow_node", name + " is slow: its tasks wait")
                     .or(() -> compare(name, Histogram.COMMIT, "slow_disk", name + " has a slow disk: its commits take"))
                     .ifPresent(findings::add);
-        });
+        }
         JsonArray missing = new JsonArray(expected.stream()
                 .filter(status -> !nodes.containsKey(status.node().name()))
                 .map(status -> JsonObject.of("node", status.node().name(), "reason", explainSilence(status)))
@@ -47,6 +49,21 @@ public final class ClusterActivity {
         forAllUsers = JsonObject.of("answered_by", self, "missing", missing, "findings", findings, "nodes", figures)
                 .put("step_seconds", STEP_MILLIS / 1_000)
                 .put("series", series(nowMillis / STEP_MILLIS));
+    }
+
+    /** Adds the snapshot of a node to the sums, and returns that node's own figures. */
+    private JsonObject add(String name, ByteReader snapshot, double seconds) {
+        ActivityPeriod period = ActivityPeriod.read(snapshot);
+        ActivityCounts own = period.counts;
+        minute.addAll(period);
+        nodes.put(name, own);
+        snapshot.readMap(ByteReader::readVarint, ActivityCounts::read)
+                .forEach((step, counts) -> steps.merge(step, counts, ActivityCounts::addAll));
+        JsonObject json = own.requestsToJson(seconds).put("name", name);
+        snapshot.readMap(ByteReader::readString, ByteReader::readVarint).forEach(json::put);
+        own.percentileMicros(Histogram.EVENT_LOOP_DELAY, TYPICAL).ifPresent(micros -> json.put("delay_micros", micros));
+        own.percentileMicros(Histogram.COMMIT, TYPICAL).ifPresent(micros -> json.put("commit_micros", micros));
+        return json.put("cpu_percent", Math.round(100 * own.get(ActivityCounts.Count.CPU_MICROS) / 1e6 / seconds));
     }
 
     /** An older node must not be asked, because it would drop the whole batch of messages. */
@@ -71,30 +88,25 @@ public final class ClusterActivity {
 
     /** Returns a finding if the node is much slower than the median of all nodes. */
     private Optional<JsonObject> compare(String name, Histogram histogram, String kind, String problem) {
-        if (nodes.get(name).minute().counts.samples(histogram) < MIN_SAMPLES) {
+        if (nodes.get(name).samples(histogram) < MIN_SAMPLES) {
             return Optional.empty();
         }
         List<Long> all = nodes.values().stream()
-                .flatMap(node -> node.typicalMicros(histogram).stream())
+                .flatMap(node -> node.percentileMicros(histogram, TYPICAL).stream())
                 .sorted()
                 .toList();
         long median = all.get((all.size() - 1) / 2);
-        return nodes.get(name)
-                .typicalMicros(histogram)
-                .filter(own -> own > Math.max(SLOW_MICROS, SLOW_FACTOR * median))
-                .map(own -> String.format(
-                        Locale.ROOT, "%s %d ms, against %.1f ms on other nodes.", problem, own / 1_000, median / 1e3))
-                .map(description -> JsonObject.of("kind", kind, "node", name, "description", description));
+        long own = nodes.get(name).percentileMicros(histogram, TYPICAL).orElseThrow();
+        String times = String.format(Locale.ROOT, " %.1f ms, against %.1f ms on other nodes.", own / 1e3, median / 1e3);
+        JsonObject finding = JsonObject.of("kind", kind, "node", name, "description", problem + times);
+        return own > Math.max(SLOW_MICROS, SLOW_FACTOR * median) ? Optional.of(finding) : Optional.empty();
     }
 
     private JsonArray series(long currentStep) {
         long seconds = STEP_MILLIS / 1_000;
         JsonArray series = new JsonArray();
         for (long step = currentStep - ActivityRecorder.STEPS; step < currentStep; step++) {
-            ActivityCounts sum = new ActivityCounts();
-            for (NodeActivity node : nodes.values()) {
-                Optional.ofNullable(node.steps().get(step)).ifPresent(sum::addAll);
-            }
+            ActivityCounts sum = steps.getOrDefault(step, new ActivityCounts());
             series.add(JsonObject.of("time", step * seconds).mergeIn(sum.requestsToJson(seconds)));
         }
         return series;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The load of the heaviest names. A full table forgets its lighter half, so a figure can be too low but never too high.
+ * The load of the heaviest names. A full table forgets its lighter half, so a figure can be too low.
  * A name with 3 % of the requests, bytes or time always stays, because fewer than half of the names can have that much.
  */
 record LoadTable(Map<String, RequestLoad> loads) {

@@ -1,5 +1,2 @@
-/**
- * Records the recent load for {@code trivet top} and the console. Each node has an {@code ActivityRecorder}, and
- * {@code ClusterActivity} adds up the records of all nodes.
- */
+/** Records the recent load on each node, and adds it up for {@code trivet top} and the console. */
 package io.trivet.activity;

@@ -1,5 +1,10 @@
 package io.trivet.activity;
 
+import io.trivet.core.data.ByteWriter;
+import java.util.HexFormat;
+import io.vertx.core.json.JsonObject;
+import io.trivet.auth.User;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.activity.ActivityCounts.Count;
 import io.trivet.activity.ActivityCounts.Histogram;
 import io.trivet.core.data.Bytes;
@@ -23,14 +28,17 @@ final class ActivityFormatTest {
                 .forEach(count -> step.add(count, Math.floorMod(count.name().hashCode(), 1_000)));
         Stream.of(Histogram.values())
                 .forEach(each -> step.record(each, each.name().length()));
-        Bytes encoded = new NodeActivity(minute, Map.of(7L, step), Map.of("heap_max_bytes", 9L)).encode();
+        ByteWriter out = new ByteWriter();
+        minute.write(out);
+        out.writeMap(Map.of(7L, step), ByteWriter::writeVarint, (to, counts) -> counts.write(to));
+        out.writeMap(Map.of("heap_max_bytes", 9L), ByteWriter::writeString, ByteWriter::writeVarint);
 
+        Map<String, Bytes> answers = Map.of("w1", Bytes.of(out.toByteArray()));
+        JsonObject read = new ClusterActivity("w1", List.of(), answers, 80_000).toJson(User.ANONYMOUS);
+        assertEquals(300, read.getJsonArray("keys").getJsonObject(0).getLong("bytes"));
+        assertEquals(9, read.getJsonArray("nodes").getJsonObject(0).getLong("heap_max_bytes"));
         SampleFile file = new SampleFile(3, "activity");
-        file.add(
-                SampleFormat.ofBytes(
-                        bytes -> bytes, bytes -> NodeActivity.decode(bytes).encode()),
-                "node",
-                encoded);
+        file.addResult("node", HexFormat.of().formatHex(out.toByteArray()));
         file.verify();
     }
 }

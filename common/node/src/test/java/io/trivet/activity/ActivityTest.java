@@ -81,16 +81,16 @@ final class ActivityTest {
             }
             if (i % 10_000 == 5_000) {
                 node.read("shop", "large", 500_000, 1);
-                node.read("shop", "slow", 1, 5_000_000);
+                node.read("shop", "slow", 20_000, 5_000_000);
             }
         }
-        w1.read("shop", "x".repeat(50_000), 1, 9_000_000);
+        w1.read("shop", "x".repeat(50_000), 20_000, 9_000_000);
 
         List<Object> keys = column("keys", "name");
         assertEquals("slow", keys.get(0));
-        assertEquals(1_000L, column("keys", "requests").get(keys.indexOf("frequent")));
+        assertEquals(1_000, (long) column("keys", "requests").get(keys.indexOf("frequent")), 200);
         assertEquals(1_000_000L, column("keys", "bytes").get(keys.indexOf("large")));
-        assertEquals(20_000L, column("prefixes", "requests").get(0));
+        assertEquals(20_000, (long) column("prefixes", "requests").get(0), 400);
         assertTrue(w1.recorder.snapshot().length() < 3 * LoadTable.CAPACITY * 25);
     }
 
@@ -147,7 +147,7 @@ final class ActivityTest {
         now += 840_000;
         assertEquals(0.1, column("series", "requests_per_second").get(0));
         now += 910_000;
-        assertEquals(1, NodeActivity.decode(w1.recorder.snapshot()).steps().size());
+        assertTrue(w1.recorder.snapshot().length() < 1_000, "Only the current step and its sum remain.");
     }
 
     @Test

@@ -2,11 +2,7 @@ package io.trivet.http.backend;
 
 import java.util.List;
 
-/**
- * A request for keys whose response has been sent.
- *
- * @param bytes the size of both bodies
- */
+/** A request for keys whose response has been sent. Its bytes are those of both bodies. */
 public record FinishedRequest(
         String route,
         boolean isRead,

@@ -115,12 +115,18 @@ public final class Caller {
 
     /** Returns each checked key or prefix once, although it may have several kinds of checks. */
     List<FinishedRequest.Key> usedKeys() {
-        Map<Bytes, FinishedRequest.Key> keys = new LinkedHashMap<>();
-        for (KeyCheck check : checks) {
+        List<FinishedRequest.Key> keys = new ArrayList<>(checks.size());
+        for (KeyCheck check : checks.size() == 1 ? checks : lastCheckOfEachKey()) {
             long bytes = largeBytes.getOrDefault(check.key, 0L);
-            keys.put(check.key, new FinishedRequest.Key(check.key.text(), check.kind == KeyCheck.Kind.LIST, bytes));
+            keys.add(new FinishedRequest.Key(check.key.text(), check.kind == KeyCheck.Kind.LIST, bytes));
         }
-        return new ArrayList<>(keys.values());
+        return keys;
+    }
+
+    private Collection<KeyCheck> lastCheckOfEachKey() {
+        Map<Bytes, KeyCheck> byKey = new LinkedHashMap<>();
+        checks.forEach(check -> byKey.put(check.key, check));
+        return byKey.values();
     }
 
     /** An increment or an acquisition also needs the permission to read, because its response depends on the value. */

@@ -157,15 +157,7 @@ public final class ClusterCalls {
     /** Fails only if the transaction has changed nothing, or after a bug. */
     public Future<TransactionOutcome> run(Caller caller, TransactionRequest transaction) {
         int smallReads = Math.min(transaction.maxReadBytes(), SMALL_BYTES);
-        return new TransactionRun(caller, transaction)
-                .run(smallReads, transaction.stored(), 0)
-                .andThen(done -> {
-                    if (done.result() instanceof TransactionOutcome.Decided decided) {
-                        decided.reads()
-                                .forEach((key, row) -> caller.noteValue(
-                                        key, row.state().content().length()));
-                    }
-                });
+        return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0);
     }
 
     /** Runs a transaction again if its values turn out to be large. */
@@ -197,6 +189,8 @@ public final class ClusterCalls {
                 if (result instanceof TransactionOutcome.TooLarge large && !stored.measuresTotal()) {
                     long likelyBytes = Math.min(stored.totalBytes(), transaction.weight() * large.bytes());
                     return run(maxReadBytes, stored.forLargeValues(), likelyBytes);
+                } else if (result instanceof TransactionOutcome.Decided decided) {
+                    decided.reads().forEach((key, row) -> caller.noteValue(key, row.state().content().length()));
                 }
                 boolean readsMore = maxReadBytes < transaction.maxReadBytes()
                         && result instanceof TransactionOutcome.Decided decided

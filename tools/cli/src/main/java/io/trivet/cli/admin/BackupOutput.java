@@ -1,5 +1,7 @@
 package io.trivet.cli.admin;
 
+import static io.trivet.cli.terminal.PrintableText.count;
+import static io.trivet.cli.terminal.PrintableText.size;
 import io.trivet.backup.BackupException;
 import io.trivet.backup.ProgressListener;
 import io.trivet.backup.StoredBackup;
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Shows the progress and the results of the commands for backups. */
-public final class BackupOutput implements ProgressListener {
+final class BackupOutput implements ProgressListener {
     private static final long TERMINAL_INTERVAL_MILLIS = 100;
     private static final long LOG_INTERVAL_MILLIS = 5_000;
     private static final long ESTIMATE_AFTER_MILLIS = 2_000;
@@ -111,15 +113,5 @@ public final class BackupOutput implements ProgressListener {
                 .row("Cluster id", header.clusterId())
                 .row("Release", header.release())
                 .print(streams);
-    }
-
-    static String count(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
-    }
-
-    public static String size(long bytes) {
-        return bytes < 1_000_000
-                ? count(bytes) + (bytes == 1 ? " byte" : " bytes")
-                : String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
     }
 }

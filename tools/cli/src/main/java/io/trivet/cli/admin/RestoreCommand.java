@@ -116,7 +116,7 @@ public final class RestoreCommand extends ClientCommand {
     private void tellFurtherVersions(RestoreJob.Result result) {
         long keys = result.counts().keysWithFurtherVersions();
         if (keys > 0) {
-            streams.tell(BackupOutput.count(keys) + (keys == 1 ? " key has" : " keys have")
+            streams.tell(PrintableText.count(keys) + (keys == 1 ? " key has" : " keys have")
                     + " further versions from linked sites. A restore writes only the version that a read shows."
                     + " To get all versions, run: trivet backup inspect "
                     + PrintableText.line(result.backup().path()) + " --versions");
@@ -138,7 +138,7 @@ public final class RestoreCommand extends ClientCommand {
                 .row("Moment", result.backup().contents().header().moment());
         for (Fate fate : Fate.values()) {
             if (counts.of(fate) > 0 || fate == Fate.CREATED) {
-                table.row(label(fate), BackupOutput.count(counts.of(fate)));
+                table.row(label(fate), PrintableText.count(counts.of(fate)));
             }
         }
         table.print(streams);

@@ -1,5 +1,6 @@
 package io.trivet.cli.admin;
 
+import io.trivet.cli.terminal.PrintableText;
 import static io.trivet.cli.admin.StatusCommands.objects;
 
 import io.trivet.cli.connection.ClientCommand;
@@ -15,10 +16,7 @@ import picocli.CommandLine.Option;
 
 /** Prints the cluster's activity of the last minute. */
 @Command(
-        description = {
-            "Shows the heaviest keys and users, and slow nodes.",
-            "The figures cover the last minute. On a terminal, they refresh until you press Ctrl-C."
-        },
+        description = {"Shows the heaviest keys and users, and slow nodes.", "The figures cover the last minute."},
         footer = {"  trivet top", "  trivet top --sort bytes", "  trivet top -o json | jq .users"})
 public final class TopCommand extends ClientCommand {
     private static final long REFRESH_MILLIS = 2_000;
@@ -54,8 +52,8 @@ public final class TopCommand extends ClientCommand {
         printLoads(activity, "addresses", "ADDRESS");
         printNodes(activity);
         objects(activity, "missing")
-                .forEach(node -> streams.printFields(
-                        "Not counted: " + node.getString("node") + " " + node.getString("reason") + "."));
+                .map(node -> "Not counted: " + node.getString("node") + " " + node.getString("reason") + ".")
+                .forEach(streams::printFields);
         objects(activity, "findings").forEach(finding -> streams.printFields(finding.getString("description")));
     }
 
@@ -68,7 +66,7 @@ public final class TopCommand extends ClientCommand {
                 .limit(ROWS)
                 .forEach(load -> table.row(
                         100 * load.getLong(field) / total + " %",
-                        BackupOutput.count(load.getLong("requests")),
+                        PrintableText.count(load.getLong("requests")),
                         size(load, "bytes"),
                         String.format(Locale.ROOT, "%,.2f s", load.getLong("micros") / 1e6),
                         load.getString("name").isEmpty() ? "(all keys)" : load.getString("name")));
@@ -94,7 +92,7 @@ public final class TopCommand extends ClientCommand {
     }
 
     private static String size(JsonObject json, String field) {
-        return json.containsKey(field) ? BackupOutput.size(json.getLong(field)) : "";
+        return json.containsKey(field) ? PrintableText.size(json.getLong(field)) : "";
     }
 
     private static String time(JsonObject json, String field) {

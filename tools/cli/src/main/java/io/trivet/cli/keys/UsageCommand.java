@@ -1,8 +1,8 @@
 package io.trivet.cli.keys;
 
+import io.trivet.cli.terminal.PrintableText;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
-import io.trivet.cli.admin.BackupOutput;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.MoveProgressBar;
@@ -18,10 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** Adds up a list without values. The keys of a folder arrive together, so only the largest folders need memory. */
 @Command(
-        description = {
-            "Shows the keys and bytes of the largest folders.",
-            "It counts keys and values once, without replicas. The time grows with the number of keys."
-        },
+        description = {"Shows the keys and bytes of the largest folders.", "The time grows with the number of keys."},
         footer = {"  trivet usage", "  trivet usage logs/", "  trivet usage --delimiter :"})
 public final class UsageCommand extends ClientCommand {
     private static final int ROWS = 100;
@@ -32,15 +29,14 @@ public final class UsageCommand extends ClientCommand {
     @Option(names = "--delimiter", paramLabel = "TEXT", description = "The text that ends a folder. Default: /")
     private String delimiter = "/";
 
-    private final NavigableSet<Usage> largest =
+    private final TreeSet<Usage> largest =
             new TreeSet<>(Comparator.comparingLong(Usage::bytes).reversed().thenComparing(Usage::name));
     private Usage folder = new Usage("", 0, 0);
     private Usage total = new Usage("(total)", 0, 0);
 
     private record Usage(String name, long keys, long bytes) {
-        Usage plus(KeyValue entry) {
-            return new Usage(
-                    name, keys + 1, bytes + entry.key().getBytes(StandardCharsets.UTF_8).length + entry.size());
+        Usage plusKey(long keyBytes) {
+            return new Usage(name, keys + 1, bytes + keyBytes);
         }
     }
 
@@ -52,7 +48,7 @@ public final class UsageCommand extends ClientCommand {
             ListKeysCommand.forEachKey(client, prefix, list, Long.MAX_VALUE, none -> {}, entry -> {
                 add(entry);
                 if (total.keys % keysPerUpdate == 0) {
-                    progress.show("Counted " + total.keys + " keys with " + BackupOutput.size(total.bytes) + ".");
+                    progress.show("Counted " + total.keys + " keys with " + PrintableText.size(total.bytes) + ".");
                 }
             });
         }
@@ -63,16 +59,15 @@ public final class UsageCommand extends ClientCommand {
     private void add(KeyValue entry) {
         int end = entry.key().indexOf(delimiter, prefix.length());
         String name = end < 0 ? entry.key() : entry.key().substring(0, end + delimiter.length());
-        if (!name.equals(folder.name)) {
-            folder = new Usage(name, 0, 0);
-        }
-        largest.remove(folder);
-        folder = folder.plus(entry);
+        long bytes = entry.key().getBytes(StandardCharsets.UTF_8).length + entry.size();
+        Usage before = name.equals(folder.name) ? folder : new Usage(name, 0, 0);
+        folder = before.plusKey(bytes);
+        largest.remove(before);
         largest.add(folder);
         if (largest.size() > ROWS) {
             largest.pollLast();
         }
-        total = total.plus(entry);
+        total = total.plusKey(bytes);
     }
 
     private void print() {
@@ -84,7 +79,7 @@ public final class UsageCommand extends ClientCommand {
             return;
         }
         AlignedTable table = new AlignedTable().row("BYTES", "KEYS", "NAME");
-        largest.forEach(row -> table.row(BackupOutput.size(row.bytes), row.keys, row.name));
-        table.row(BackupOutput.size(total.bytes), total.keys, total.name).print(streams);
+        largest.forEach(row -> table.row(PrintableText.size(row.bytes), row.keys, row.name));
+        table.row(PrintableText.size(total.bytes), total.keys, total.name).print(streams);
     }
 }

@@ -1,8 +1,9 @@
 package io.trivet.cli.terminal;
 
+import java.util.Locale;
 import java.util.HexFormat;
 
-/** Escapes characters as in JSON if they could control a terminal, forge a line or reorder text. */
+/** Formats numbers, and escapes characters as in JSON if they could control a terminal, forge or reorder text. */
 public final class PrintableText {
     private PrintableText() {}
 
@@ -21,6 +22,16 @@ public final class PrintableText {
             }
         }
         return printable.toString();
+    }
+
+    public static String count(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    public static String size(long bytes) {
+        return bytes < 1_000_000
+                ? count(bytes) + (bytes == 1 ? " byte" : " bytes")
+                : String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
     }
 
     /** Covers Unicode's line separators and its controls for the direction of text. */
