@@ -5,10 +5,8 @@ import io.trivet.core.data.ByteWriter;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The counters and histograms of one period. Those of several periods or nodes can be added up. */
 final class ActivityCounts {

@@ -75,7 +75,8 @@ final class ActivityPeriod {
     private void divideAmongKeys(RequestLoad load, List<Key> used) {
         long largeBytes = used.stream().mapToLong(Key::largeBytes).sum();
         for (Key key : used) {
-            long bytes = Math.min(load.bytes(), key.largeBytes()) + Math.max(0, load.bytes() - largeBytes) / used.size();
+            long bytes =
+                    Math.min(load.bytes(), key.largeBytes()) + Math.max(0, load.bytes() - largeBytes) / used.size();
             RequestLoad part = new RequestLoad(load.requests() / used.size(), bytes, load.micros() / used.size());
             (key.isPrefix() ? prefixes : keys).add(key.name(), part);
             addToFolders(key.name(), part);

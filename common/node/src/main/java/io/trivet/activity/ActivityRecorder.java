@@ -1,9 +1,9 @@
 package io.trivet.activity;
 
-import io.trivet.core.data.ByteWriter;
 import com.sun.management.OperatingSystemMXBean;
 import io.trivet.activity.ActivityCounts.Count;
 import io.trivet.activity.ActivityCounts.Histogram;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.telemetry.Metrics;
@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Keeps this node's counts for 15 minutes, and its heaviest names for one. It belongs to the main event loop. */
@@ -23,7 +22,6 @@ public final class ActivityRecorder {
     static final long STEP_MILLIS = 10_000;
     static final int STEPS = 90;
     static final int STEPS_PER_MINUTE = 6;
-
     private static final long MAX_PAUSE_MILLIS = 1_000;
 
     private final Metrics metrics;

@@ -1,10 +1,10 @@
 package io.trivet.activity;
 
-import io.trivet.core.data.ByteReader;
 import static io.trivet.activity.ActivityRecorder.STEP_MILLIS;
 
 import io.trivet.activity.ActivityCounts.Histogram;
 import io.trivet.auth.User;
+import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.upgrade.Release;

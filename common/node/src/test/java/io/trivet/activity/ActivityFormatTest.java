@@ -1,17 +1,17 @@
 package io.trivet.activity;
 
-import io.trivet.core.data.ByteWriter;
-import java.util.HexFormat;
-import io.vertx.core.json.JsonObject;
-import io.trivet.auth.User;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.trivet.activity.ActivityCounts.Count;
 import io.trivet.activity.ActivityCounts.Histogram;
+import io.trivet.auth.User;
+import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.fixture.SampleFile;
-import io.trivet.fixture.SampleFormat;
 import io.trivet.http.backend.FinishedRequest;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -51,6 +51,8 @@ class ClusterUsersIT {
                 shell.run(TRIVET, "users", "remove", "former", "--cluster");
                 awaitStatus(401, former);
                 revokeAndRestore(shop);
+                assertTrue(shell.run(TRIVET, "usage").contains("(total)"));
+                assertTrue(shell.run(TRIVET, "top").contains("127.0.0.1"));
 
                 Waits.awaitThat(() -> nodes.stream()
                         .anyMatch(node -> node.read(SecuredNode.AUDIT_FILE).contains("\"users\":\"former\"")));

@@ -190,7 +190,9 @@ public final class ClusterCalls {
                     long likelyBytes = Math.min(stored.totalBytes(), transaction.weight() * large.bytes());
                     return run(maxReadBytes, stored.forLargeValues(), likelyBytes);
                 } else if (result instanceof TransactionOutcome.Decided decided) {
-                    decided.reads().forEach((key, row) -> caller.noteValue(key, row.state().content().length()));
+                    decided.reads()
+                            .forEach((key, row) ->
+                                    caller.noteValue(key, row.state().content().length()));
                 }
                 boolean readsMore = maxReadBytes < transaction.maxReadBytes()
                         && result instanceof TransactionOutcome.Decided decided

@@ -2,6 +2,7 @@ package io.trivet.cli.admin;
 
 import static io.trivet.cli.terminal.PrintableText.count;
 import static io.trivet.cli.terminal.PrintableText.size;
+
 import io.trivet.backup.BackupException;
 import io.trivet.backup.ProgressListener;
 import io.trivet.backup.StoredBackup;
@@ -13,7 +14,6 @@ import io.trivet.cli.terminal.MoveProgressBar;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.json.JsonObject;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 

@@ -1,15 +1,14 @@
 package io.trivet.cli.admin;
 
-import io.trivet.cli.terminal.PrintableText;
 import static io.trivet.cli.admin.StatusCommands.objects;
 
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,15 +21,13 @@ public final class TopCommand extends ClientCommand {
     private static final long REFRESH_MILLIS = 2_000;
     private static final int ROWS = 5;
     private static final String CLEAR_SCREEN = "\033[H\033[J";
-    private static final Map<String, String> FIELDS =
-            Map.of("time", "micros", "requests", "requests", "bytes", "bytes");
 
     @Option(names = "--sort", paramLabel = "COLUMN", description = "time, requests or bytes. Default: time.")
     private String sort = "time";
 
     @Override
     protected int run() {
-        if (!FIELDS.containsKey(sort)) {
+        if (!sort.matches("time|requests|bytes")) {
             throw CliFailure.usage("--sort must be time, requests or bytes.");
         }
         while (streams.outputIsTerminal() && !shared.json()) {
@@ -58,7 +55,7 @@ public final class TopCommand extends ClientCommand {
     }
 
     private void printLoads(JsonObject activity, String list, String heading) {
-        String field = FIELDS.get(sort);
+        String field = sort.equals("time") ? "micros" : sort;
         long total = Math.max(1, activity.getJsonObject("total").getLong(field));
         AlignedTable table = new AlignedTable().row("SHARE", "REQUESTS", "BYTES", "TIME", heading);
         objects(activity, list)
@@ -67,7 +64,7 @@ public final class TopCommand extends ClientCommand {
                 .forEach(load -> table.row(
                         100 * load.getLong(field) / total + " %",
                         PrintableText.count(load.getLong("requests")),
-                        size(load, "bytes"),
+                        PrintableText.size(load.getLong("bytes")),
                         String.format(Locale.ROOT, "%,.2f s", load.getLong("micros") / 1e6),
                         load.getString("name").isEmpty() ? "(all keys)" : load.getString("name")));
         table.print(streams);
@@ -75,8 +72,7 @@ public final class TopCommand extends ClientCommand {
     }
 
     private void printNodes(JsonObject activity) {
-        AlignedTable table =
-                new AlignedTable().row("NODE", "REQ/S", "MEDIAN", "P99", "CPU", "DELAY", "COMMIT", "HEAP", "DISK FREE");
+        AlignedTable table = new AlignedTable().row("NODE", "REQ/S", "MEDIAN", "P99", "CPU", "DELAY", "COMMIT");
         objects(activity, "nodes")
                 .forEach(node -> table.row(
                         node.getString("name"),
@@ -85,14 +81,8 @@ public final class TopCommand extends ClientCommand {
                         time(node, "p99_micros"),
                         node.getLong("cpu_percent") + " %",
                         time(node, "delay_micros"),
-                        time(node, "commit_micros"),
-                        100 * node.getLong("heap_used_bytes") / node.getLong("heap_max_bytes") + " %",
-                        size(node, "disk_free_bytes")));
+                        time(node, "commit_micros")));
         table.print(streams);
-    }
-
-    private static String size(JsonObject json, String field) {
-        return json.containsKey(field) ? PrintableText.size(json.getLong(field)) : "";
     }
 
     private static String time(JsonObject json, String field) {

@@ -1,16 +1,15 @@
 package io.trivet.cli.keys;
 
-import io.trivet.cli.terminal.PrintableText;
 import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.MoveProgressBar;
+import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

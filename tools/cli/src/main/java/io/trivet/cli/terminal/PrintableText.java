@@ -1,7 +1,7 @@
 package io.trivet.cli.terminal;
 
-import java.util.Locale;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /** Formats numbers, and escapes characters as in JSON if they could control a terminal, forge or reorder text. */
 public final class PrintableText {
