@@ -88,6 +88,7 @@
     <spring6.version>6.2.19</spring6.version>
     <snakeyaml.version>2.4</snakeyaml.version>
     <jackson3.version>3.3.1</jackson3.version>
+    <uplot.version>1.6.30</uplot.version>
     <xz.version>1.13</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
@@ -266,6 +267,11 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>

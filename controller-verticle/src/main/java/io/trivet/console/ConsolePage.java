@@ -14,6 +14,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.zip.CRC32;
 
 /**
@@ -89,11 +90,14 @@ final class ConsolePage {
                 "css", "text/css; charset=utf-8",
                 "js", "text/javascript; charset=utf-8",
                 "svg", "image/svg+xml");
+        private static final Map<String, String> UPLOT_FILES =
+                Map.of("js/uplot.js", "uPlot.esm.js", "css/uplot.css", "uPlot.min.css");
+        private static final String UPLOT_PROPERTIES = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
 
         /** Reads a file from the class path. Blocks. */
         static Optional<StaticFile> read(String path) {
             Optional<String> type = Optional.ofNullable(TYPES.get(path.substring(path.lastIndexOf('.') + 1)));
-            try (InputStream in = StaticFile.class.getResourceAsStream("page/" + path)) {
+            try (InputStream in = StaticFile.class.getResourceAsStream(resourceOf(path))) {
                 if (in == null || type.isEmpty()) {
                     return Optional.empty();
                 }
@@ -102,6 +106,18 @@ final class ConsolePage {
             } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);
             }
+        }
+
+        /** The chart library comes from its WebJar, whose paths contain the version. */
+        private static String resourceOf(String path) throws IOException {
+            if (!UPLOT_FILES.containsKey(path)) {
+                return "page/" + path;
+            }
+            Properties webJar = new Properties();
+            try (InputStream in = StaticFile.class.getResourceAsStream(UPLOT_PROPERTIES)) {
+                webJar.load(in);
+            }
+            return "/META-INF/resources/webjars/uplot/" + webJar.get("version") + "/dist/" + UPLOT_FILES.get(path);
         }
 
         private static String etag(byte[] bytes) {

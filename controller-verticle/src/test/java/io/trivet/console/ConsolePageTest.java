@@ -90,6 +90,11 @@ final class ConsolePageTest {
     }
 
     @Test
+    void servesTheChartLibraryFromItsWebJar() throws Exception {
+        assertTrue(get("/console/js/uplot.js").body().contains("export { uPlot as default }"));
+    }
+
+    @Test
     void thePolicyAllowsOnlyThisControllerAndTheFaultServer() throws Exception {
         String policy = get("/").headers().firstValue("Content-Security-Policy").orElseThrow();
         assertTrue(policy.contains("default-src 'none'"), policy);
