@@ -41,8 +41,8 @@ function openKey(store, key, root, onChange) {
   const replicaRoot = h("div", { class: "replicas" });
   const changeRoot = h("div");
   const readButton = h("button", {}, "Read");
-  const saveButton = actionButton("Save", () => write(loaded));
-  const deleteButton = actionButton("Delete", deleteKey);
+  const saveButton = actionButton("Save", () => write(loaded), "primary");
+  const deleteButton = actionButton("Delete", deleteKey, "danger");
   const editConflict = h("div", { class: "edit-conflict", hidden: true });
   show(root,
     h("h2", { class: "mono key-name" }, key),
@@ -195,8 +195,8 @@ function openKey(store, key, root, onChange) {
   };
 }
 
-function actionButton(text, onclick) {
-  return h("button", { type: "button", onclick, "data-key-act": text }, text);
+function actionButton(text, onclick, kind) {
+  return h("button", { type: "button", class: kind, onclick, "data-key-act": text }, text);
 }
 
 function describe({ version, replica, expiresAt, readOnlyReason }) {
