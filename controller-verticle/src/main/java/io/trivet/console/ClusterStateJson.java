@@ -69,6 +69,15 @@ final class ClusterStateJson {
             if (node.disk() != DiskLevel.OK) {
                 json.put("disk", node.disk().label());
             }
+            if (!node.impairment().isEmpty()) {
+                json.put("impairment", node.impairment());
+            }
+            if (node.damage().needsOperator()) {
+                String name = node.node().name();
+                json.put(
+                        "damage",
+                        node.damage().describe(name) + " " + node.damage().advice(name));
+            }
             workerInMap(node.node())
                     .ifPresent(worker -> json.put("number", worker.number()).put("membership", membership(worker)));
         }

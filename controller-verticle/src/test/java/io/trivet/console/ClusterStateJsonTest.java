@@ -1,9 +1,13 @@
 package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerSet;
@@ -59,6 +63,19 @@ final class ClusterStateJsonTest {
         NodeStatus one =
                 new NodeStatus(new Node("w1", number, "", "", Release.UNKNOWN), Role.WORKER, NodeHealth.UP, 0, stats);
         return new ClusterStateJson(new SingleNodeCluster(one)).nodes().getJsonObject(0);
+    }
+
+    @Test
+    void reportsImpairmentsAndDamageThatNeedsAnOperator() {
+        Node node = new Node("w1", OptionalInt.of(1), "", "", Release.UNKNOWN);
+        DamageReport damage = new DamageReport(2, 1, 0);
+        NodeStatus status =
+                new NodeStatus(node, Role.WORKER, NodeHealth.UP, 0, Stats.UNKNOWN, false, "slow", DiskLevel.OK, damage);
+        JsonObject json =
+                new ClusterStateJson(new SingleNodeCluster(status)).nodes().getJsonObject(0);
+        assertEquals("slow", json.getString("impairment"));
+        assertTrue(json.getString("damage").endsWith("Run 'trivet refill' on w1."), json::encode);
+        assertNull(nodeJson(OptionalInt.of(1), Stats.OK).getString("damage"));
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class Chromium implements AutoCloseable {
     /**
      * Chromium logs every failed request. Missing keys, failed preconditions, missing permissions and overload are
-     * expected. The page also asks for the sites and the diagnosis during faults.
+     * expected. The page also asks for the sites, the activity and the diagnosis during faults.
      */
     private static final Map<String, String> EXPECTED_FAILURES = Map.of(
             "/v1/kv/",
@@ -33,6 +33,8 @@ final class Chromium implements AutoCloseable {
             "/v1/watch?",
             "status of 4",
             "/v1/diagnosis",
+            "Failed to load resource",
+            "/v1/activity",
             "Failed to load resource",
             "/v1/sites",
             "Failed to load resource",

@@ -107,6 +107,7 @@ final class ConsoleIT {
         screen.awaitState("w2", "serving");
         assertThat(page.locator("#recent-events"))
                 .containsText(Pattern.compile("w2 stopped answering; .*nothing was lost"));
+        assertThat(page.locator("[data-chart=Latency] .failover")).isVisible();
     }
 
     private void assertServed() {

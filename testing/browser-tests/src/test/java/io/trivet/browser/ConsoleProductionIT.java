@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.RequestOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +40,8 @@ final class ConsoleProductionIT {
             showsTheDiagnosis();
             formatsJsonAndAsksBeforeADeletion();
             releasesALock();
+            findsTheHeaviestKeyAndTheLargestFolder();
+            namesTheWorstProblem();
             chromium.close(page);
         }
     }
@@ -80,7 +86,8 @@ final class ConsoleProductionIT {
         screen.openKey("order");
         screen.save(json, "Saved as version 1");
         assertEquals("{\n  \"id\": 12345678901234567890,\n  \"a, \\\"{\": []\n}", page.textContent(".formatted pre"));
-        page.click("[data-key-act=Delete]");
+        assertThat(page.locator("[data-key-act=Save]")).hasClass("primary");
+        page.click("[data-key-act=Delete].danger");
         screen.answer(false);
         assertThat(page.locator("#key-detail .message")).containsText("Saved as version 1");
         assertEquals(json, page.request().get(url + "/v1/kv/order").text());
@@ -95,5 +102,50 @@ final class ConsoleProductionIT {
         assertThat(page.locator("#confirm")).containsText("Ann");
         screen.answer(true);
         assertThat(page.locator("#lock-list")).containsText("Nobody holds a lock.");
+    }
+
+    private void findsTheHeaviestKeyAndTheLargestFolder() {
+        RequestOptions large = RequestOptions.create().setData("x".repeat(200 << 10));
+        assertTrue(page.request().put(url + "/v1/kv/logs/app/1", large).ok());
+        screen.showView("cluster");
+        page.selectOption("#heaviest-order", "bytes");
+        assertThat(page.locator("[data-field=keys] code").first()).hasText("logs/app/1");
+        assertThat(page.locator("[data-chart=Requests] .legend")).containsText("write");
+        assertThat(page.locator("[data-chart=Latency] .legend")).containsText("median");
+        assertThat(page.locator("#node-load tbody")).containsText("iB of ");
+
+        page.click("#usage-form button:text('Measure')");
+        assertThat(page.locator("#usage")).containsText("In total");
+        page.click("#usage tbody tr:first-child button");
+        assertThat(page.locator("#usage td")).hasText(new String[] {"logs/app/", "1", "200 KiB", "100 %"});
+        screen.screenshot("overview");
+    }
+
+    /** Edits the node's answers, because the figures of a real incident depend on the speed of the machine. */
+    private void namesTheWorstProblem() {
+        JsonObject activity =
+                new JsonObject(page.request().get(url + "/v1/activity").text());
+        JsonObject key = JsonObject.of("name", "big", "requests", 9_000, "bytes", 1 << 30, "micros", 900_000_000);
+        JsonObject disk = JsonObject.of("kind", "slow_disk", "node", "w1", "description", "A disk is slow: 1 s.");
+        activity.put("keys", JsonArray.of(key)).put("findings", JsonArray.of(disk));
+        activity.getJsonObject("total").put("micros", 1_000_000_000);
+        activity.getJsonArray("series").forEach(step -> ((JsonObject) step).put("p99_micros", 200_000));
+        answer("/v1/activity", activity);
+        answer("/v1/diagnosis", JsonObject.of("status", "ok"));
+        page.reload();
+        screen.awaitHeadline("Requests are slow: the key big takes 90 % of their time.");
+        assertThat(page.locator("#banner[data-kind=warn]")).containsText("Also: A disk is slow.");
+        assertThat(page.locator("#node-load td > .pill.warn")).hasCount(1);
+
+        JsonObject expired = JsonObject.of("status", "problem", "what", "A certificate expired.", "fix", "Renew it.");
+        JsonObject check = JsonObject.of("name", "certificates", "findings", JsonArray.of(expired));
+        answer("/v1/diagnosis", JsonObject.of("status", "problem", "checks", JsonArray.of(check)));
+        page.reload();
+        screen.awaitHeadline("A certificate expired.");
+        assertThat(page.locator("#banner[data-kind=error]")).containsText("Renew it. Also: Requests are slow");
+    }
+
+    private void answer(String path, JsonObject body) {
+        page.route(url + path, route -> route.fulfill(new Route.FulfillOptions().setBody(body.encode())));
     }
 }

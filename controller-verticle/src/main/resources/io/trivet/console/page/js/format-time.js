@@ -9,3 +9,7 @@ export function formatTime(at) {
   const isToday = date.toDateString() === new Date().toDateString();
   return date.toLocaleString([], isToday ? TIME : { ...DATE, ...TIME });
 }
+
+export function formatMinute(at) {
+  return new Date(at).toLocaleTimeString([], { ...TIME, second: undefined });
+}

@@ -44,5 +44,6 @@ function freeSpace(disk) {
 export function table(root, headings, rows) {
   patch(root, h("div", { class: "scroll", tabindex: "0", role: "group", "aria-label": headings[0] }, h("table", {},
     h("thead", {}, h("tr", {}, headings.map((heading) => h("th", { scope: "col" }, heading)))),
-    h("tbody", {}, rows.map((row) => h("tr", {}, row.map((cell) => h("td", {}, cell instanceof Node ? cell : String(cell)))))))));
+    h("tbody", {}, rows.map((row) => h("tr", {}, row.map((cell, index) =>
+      h("td", { "data-heading": headings[index] }, cell instanceof Node ? cell : String(cell)))))))));
 }

@@ -3,7 +3,7 @@
 const THEME_STORAGE_KEY = "trivet-theme";
 const dark = matchMedia("(prefers-color-scheme: dark)");
 
-export function theme(button) {
+export function theme(store, button) {
   function current() {
     return localStorage.getItem(THEME_STORAGE_KEY) ?? (dark.matches ? "dark" : "light");
   }
@@ -15,6 +15,7 @@ export function theme(button) {
     } else {
       document.documentElement.dataset.theme = stored;
     }
+    store.set("theme", current());
     const other = current() === "dark" ? "light" : "dark";
     button.textContent = other === "dark" ? "Dark" : "Light";
     button.setAttribute("aria-label", `Use the ${other} theme`);

@@ -1,0 +1,31 @@
+// The heaviest keys, prefixes, users and client addresses of the last minute, as "trivet top" shows them.
+
+import { h, show } from "./dom.js";
+import { formatBytes, formatMicros, formatNumber } from "./format-number.js";
+import { gauge } from "./gauge.js";
+import { table } from "./status.js";
+
+const ROWS = 5;
+const TABLES = { keys: "Key", prefixes: "Prefix", users: "User", addresses: "Client address" };
+
+export function heaviest(store, root, order) {
+  const parts = Object.keys(TABLES).map((field) => h("div", { class: "figures ranking", "data-field": field, hidden: true }));
+  const empty = h("p", { class: "soft" }, "There are no requests to show.");
+  show(root, parts, empty);
+
+  function draw() {
+    const activity = store.get("activity");
+    const measure = order.value;
+    for (const part of parts) {
+      const entries = activity?.[part.dataset.field].toSorted((a, b) => b[measure] - a[measure]).slice(0, ROWS) ?? [];
+      part.hidden = entries.length === 0;
+      table(part, [TABLES[part.dataset.field], "Requests", "Bytes", "Total time"], entries.map((entry) => [
+        gauge(h("code", {}, entry.name || "(none)"), entry[measure], activity.total[measure]),
+        formatNumber(entry.requests), formatBytes(entry.bytes), formatMicros(entry.micros)]));
+    }
+    empty.hidden = parts.some((part) => !part.hidden);
+  }
+
+  order.addEventListener("change", draw);
+  store.on(["activity"], draw);
+}

@@ -1,0 +1,111 @@
+// Finds the cluster's present problems. Each has a kind ("error", "warn" or "info"), a title, and perhaps a cause.
+
+import { count, distinctNodes, liveWorkers, nodeState, unavailableCount, workers } from "./cluster.js";
+import { isDemonstration } from "./fault-server.js";
+import { formatBytes, formatMicros, formatNumber, formatShare } from "./format-number.js";
+
+const AVAILABLE = "All keys are available.";
+const SLOW_P99_MICROS = 1e6;
+const SLOW_MEDIAN_MICROS = 50e3;
+const SLOWDOWN_FACTOR = 5;
+// This much time in one minute means that four requests ran at every moment.
+const FLOOD_MICROS = 4 * 60e6;
+const FLOOD_P99_MICROS = 20e3;
+const FAILING_SHARE = 0.05;
+// The live updates report the problems of these checks sooner than the diagnosis does.
+const LIVE_CHECKS = ["nodes", "databases", "controller", "partitions", "disks"];
+
+/** The worst problem comes first. */
+export function problems(store) {
+  const activity = store.get("activity-outdated") ? undefined : store.get("activity");
+  const live = workers(store).filter((worker) => worker.health === "up");
+  const full = names(live.filter(isFull));
+  const low = names(live.filter((worker) => worker.disk === "low"));
+  const findFolders = "To see what fills it, press Measure under “Largest folders”.";
+  const { under_replicated: underReplicated, moving, waiting } = store.get("cluster");
+  const lostQuorum = noQuorum(store);
+  return [
+    lostQuorum,
+    full && problem("error", `The disk is full on ${full}.`, `Delete keys or enlarge the disk. ${findFolders}`),
+    live.filter((worker) => worker.damage).map((worker) => problem("error", `${worker.name} reports a damaged replica.`, worker.damage)),
+    !isDemonstration(store) && diagnosed(store.get("diagnosis")?.checks ?? []),
+    !lostQuorum && failedNodes(store),
+    low && problem("warn", `The disk is nearly full on ${low}.`, findFolders),
+    activity && flood(activity),
+    activity?.findings.map(fromFinding),
+    live.filter((worker) => worker.impairment).map((worker) => problem("warn", `${worker.name} avoids leading, because ${worker.impairment}.`)),
+    activity && [failing(activity), !flood(activity) && slow(activity)],
+    underReplicated > 0 ? problem("warn", `Replicas are being rebuilt. ${AVAILABLE}`)
+      : moving + waiting > 0 && problem("info", `Partitions are moving. ${AVAILABLE}`),
+  ].flat().filter(Boolean);
+}
+
+export function problem(kind, title, cause) {
+  return { kind, title, cause };
+}
+
+function isFull(worker) {
+  return worker.health === "up" && ["full", "exhausted"].includes(worker.disk);
+}
+
+/** A full disk is the cause only if it has stopped the worker's database. */
+function noQuorum(store) {
+  const partitions = unavailableCount(store);
+  const up = liveWorkers(store);
+  const missing = workers(store).filter((worker) => !up.has(worker.number));
+  const full = names(missing.filter(isFull));
+  return partitions > 0 && problem("error",
+    `No quorum: ${count(partitions, "partition", "partitions")} cannot be served until ${full ? `the disk is freed on ${full}` : "a worker is back"}.`,
+    missing.length > 0 && `Bring back ${names(missing)} with the original databases.`);
+}
+
+function diagnosed(checks) {
+  return checks.filter(({ name }) => !LIVE_CHECKS.includes(name)).flatMap(({ findings }) => findings)
+    .filter(({ status }) => status === "problem").map(({ what, fix }) => problem("error", what, fix));
+}
+
+function failedNodes(store) {
+  const text = distinctNodes(store).map((node) => ({ name: node.name, ...nodeState(store, node) })).filter(({ kind }) => kind === "error")
+    .map(({ name, label, sentence }) => sentence ?? `${name} is ${label}`).join(", ");
+  return text && problem("warn", `${text.replace(/^the /, "The ")}. ${AVAILABLE}`);
+}
+
+/** A description has the form "problem: evidence." */
+function fromFinding({ description }) {
+  const [title, evidence] = description.split(/: (.*)/);
+  return evidence ? problem("warn", `${title}.`, evidence[0].toUpperCase() + evidence.slice(1)) : problem("warn", title);
+}
+
+function flood({ series, total, keys: [key], users }) {
+  const isFlood = key?.micros > Math.max(FLOOD_MICROS, total.micros / 2) && series.at(-1).p99_micros > FLOOD_P99_MICROS;
+  return isFlood && problem("warn", `Requests are slow: the key ${key.name} takes ${formatShare(key.micros, total.micros)} of their time.`,
+    `The key had ${formatNumber(key.requests)} requests with ${formatBytes(key.bytes)} in the last minute. ${mainUser(users, total)}`);
+}
+
+/** Compares with the cluster's usual median, because replicas may be far apart. A failover is too short to count. */
+function slow({ series, total, users }) {
+  const medians = series.map((step) => step.p50_micros).filter(Boolean).sort((a, b) => a - b);
+  const limit = Math.max(SLOW_MEDIAN_MICROS, SLOWDOWN_FACTOR * medians[Math.floor(medians.length / 10)]);
+  const { p50_micros: median, p99_micros: p99 } = series.at(-1);
+  return lasts(series, (step) => step.p50_micros > limit || step.p99_micros > SLOW_P99_MICROS) && problem("warn", "Requests are slow.",
+    `The median is ${formatMicros(median)}, and the 99th percentile is ${formatMicros(p99)}. ${mainUser(users, total)}`);
+}
+
+function failing({ series, total, users }) {
+  const { errors_per_second: errors, requests_per_second: requests } = series.at(-1);
+  return lasts(series, (step) => step.errors_per_second > FAILING_SHARE * step.requests_per_second)
+    && problem("warn", `${formatShare(errors, requests)} of the requests fail.`, `Each response gives the reason. ${mainUser(users, total)}`);
+}
+
+function lasts(series, condition) {
+  return series.slice(-3).every(condition);
+}
+
+/** A single user says nothing about the cause. */
+function mainUser(users, total) {
+  return users.length > 1 ? `The user ${users[0].name} takes ${formatShare(users[0].micros, total.micros)} of the time.` : "";
+}
+
+function names(nodes) {
+  return nodes.map((node) => node.name).join(", ");
+}
