@@ -29,6 +29,12 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
+    <!-- The client passes on the caller's trace only if the application brings this. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -68,6 +74,7 @@
                     <include>io.vertx:vertx-core</include>
                     <include>io.vertx:vertx-core-logging</include>
                     <include>io.netty</include>
+                    <include>io.opentelemetry:*:*:*:provided</include>
                     <include>org.jspecify</include>
                     <include>com.fasterxml.jackson.core</include>
                     <!-- From JDK 21 on, vertx-core also brings Jackson 3. -->

@@ -108,6 +108,7 @@ public final class CallDispatcher {
     /** Runs a request for a caller on any thread. */
     public <T> Future<T> call(String name, NodeRequest<T> request, Duration timeout) {
         long deadline = deadline(timeout) + request.waitMillis;
+        new CallerTrace().addTo(request);
         return admit(
                 name,
                 request.bytes(),

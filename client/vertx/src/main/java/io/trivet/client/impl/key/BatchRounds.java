@@ -2,6 +2,7 @@ package io.trivet.client.impl.key;
 
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.CallerTrace;
 import io.trivet.client.impl.call.NodeRequest;
 import io.trivet.client.impl.call.NodeResponse;
 import io.trivet.client.impl.call.Problem;
@@ -33,6 +34,7 @@ final class BatchRounds {
     private final Future<Problem> abortedBy;
     private final Map<String, ArrayDeque<BatchOperation<?>>> byKey = new LinkedHashMap<>();
     private final Promise<Void> finished = Promise.promise();
+    private final CallerTrace trace = new CallerTrace();
     private int failedRounds;
     private boolean urgent;
 
@@ -89,6 +91,7 @@ final class BatchRounds {
         request.certainty = WriteCertainty.ofRepeatable();
         request.abortedBy = abortedBy;
         request.urgent = urgent;
+        trace.addTo(request);
         request.header("trivet-renewal", "urgent", urgent ? "true" : null);
         client.run(request, delayMillis, deadline).onComplete(answers -> {
             if (request.certainty.isInDoubt()) {

@@ -3,6 +3,7 @@ package io.trivet.client.impl.lock;
 import io.trivet.client.Lease;
 import io.trivet.client.LockRequest;
 import io.trivet.client.impl.call.CallDispatcher;
+import io.trivet.client.impl.call.CallerTrace;
 import io.trivet.client.impl.call.NodeRequest;
 import io.trivet.client.impl.call.Problem;
 import io.trivet.client.impl.call.ResponseTimes;
@@ -27,6 +28,7 @@ final class LockAcquisition implements LockRequest {
     private final Promise<Lease> result = Promise.promise();
     private final Future<Lease> callersResult;
     private final Promise<Void> ended = Promise.promise();
+    private final CallerTrace trace = new CallerTrace();
     private final long deadline;
     private NodeRequest<Grant> call;
     private Promise<Problem> abortCall;
@@ -52,6 +54,7 @@ final class LockAcquisition implements LockRequest {
         long millisLeft = Math.max(0, deadline - ResponseTimes.now());
         long waitMillis = Math.min(millisLeft, maxWaitMillis);
         call = LockRequests.acquire(spec, leaseId, waitMillis);
+        trace.addTo(call);
         abortCall = Promise.promise();
         call.abortedBy = abortCall.future();
         dispatcher
