@@ -104,6 +104,7 @@ spec:
                     IDLE_TIMEOUT: {x-kubernetes-int-or-string: true}
                     LOG_FORMAT: {x-kubernetes-int-or-string: true}
                     LOG_LEVEL: {x-kubernetes-int-or-string: true}
+                    LOG_SLOW_AFTER: {x-kubernetes-int-or-string: true}
                     MAX_BATCH_SIZE: {x-kubernetes-int-or-string: true}
                     MAX_CONNECTIONS: {x-kubernetes-int-or-string: true}
                     MAX_CONNECTIONS_PER_ADDRESS: {x-kubernetes-int-or-string: true}
@@ -150,6 +151,7 @@ spec:
                         IDLE_TIMEOUT: {x-kubernetes-int-or-string: true}
                         LOG_FORMAT: {x-kubernetes-int-or-string: true}
                         LOG_LEVEL: {x-kubernetes-int-or-string: true}
+                        LOG_SLOW_AFTER: {x-kubernetes-int-or-string: true}
                         MAX_BATCH_SIZE: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS_PER_ADDRESS: {x-kubernetes-int-or-string: true}
@@ -224,6 +226,7 @@ spec:
                         IDLE_TIMEOUT: {x-kubernetes-int-or-string: true}
                         LOG_FORMAT: {x-kubernetes-int-or-string: true}
                         LOG_LEVEL: {x-kubernetes-int-or-string: true}
+                        LOG_SLOW_AFTER: {x-kubernetes-int-or-string: true}
                         MAX_BATCH_SIZE: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS: {x-kubernetes-int-or-string: true}
                         MAX_CONNECTIONS_PER_ADDRESS: {x-kubernetes-int-or-string: true}

@@ -207,8 +207,8 @@ final class ClusterAccess {
         HttpApiSettings.Sizes sizes = keys.settings().sizes();
         int readBytes = (int) Math.min(sizes.batch(), (long) items.size() * sizes.value());
         TransactionRequest.StoredLimit stored = TransactionEndpoint.storedLimit(sizes.value());
-        TransactionRequest request =
-                new TransactionRequest(conditions, items, readBytes, stored, 0, millisLeft(), Optional.empty());
+        TransactionRequest request = new TransactionRequest(
+                conditions, items, readBytes, stored, 0, millisLeft(), Optional.empty(), caller.timeline());
         requireOneTransaction(request.weight());
         return keys.calls().run(caller, request).map(result -> TransactionResponses.requireCommitted(request, result));
     }

@@ -36,6 +36,7 @@ public record ServerSettings(
         Duration stopTimeout,
         Logging.Format logFormat,
         Logging.Threshold logLevel,
+        Duration logSlowAfter,
         Map<String, String> shownSettings,
         List<NodeInventory.Shared> sharedSettings,
         Optional<AuditSettings> audit,
@@ -76,9 +77,14 @@ public record ServerSettings(
             SettingType.oneOf(Logging.Threshold.class),
             "info",
             "The lowest level that the node logs. `debug` adds many lines, so use it only to find a fault.");
+    private static final Setting<Duration> LOG_SLOW_AFTER = Setting.of(
+            "LOG_SLOW_AFTER",
+            SettingType.DURATION,
+            "100ms",
+            "The node [logs requests](../how-to/trace-requests.md) that take longer. `0s` turns that off.");
 
-    private static final SettingGroup GROUP =
-            new SettingGroup("Every node", List.of(NAME, ZONE, MEMORY, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL), List.of());
+    private static final SettingGroup GROUP = new SettingGroup(
+            "Every node", List.of(NAME, ZONE, MEMORY, STOP_TIMEOUT, LOG_FORMAT, LOG_LEVEL, LOG_SLOW_AFTER), List.of());
 
     /** The common setting groups, followed by the groups of a worker or a controller. */
     public static List<SettingGroup> groupsWith(SettingGroup... roleGroups) {
@@ -110,6 +116,7 @@ public record ServerSettings(
                 configuration.get(STOP_TIMEOUT),
                 configuration.get(LOG_FORMAT),
                 configuration.get(LOG_LEVEL),
+                configuration.get(LOG_SLOW_AFTER),
                 configuration.explicitValues(),
                 InventorySource.sharedSettings(configuration),
                 AuditSettings.read(configuration),

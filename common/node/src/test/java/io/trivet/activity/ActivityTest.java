@@ -53,7 +53,8 @@ final class ActivityTest {
     }
 
     private static FinishedRequest request(String route, String user, long bytes, long micros, Key... keys) {
-        return new FinishedRequest(route, true, false, 200, user, "10.0.0.1", List.of(keys), bytes, micros);
+        return new FinishedRequest(
+                route, true, false, 200, user, "10.0.0.1", List.of(keys), bytes, micros, Optional.empty());
     }
 
     private JsonObject seenBy(User reader, NodeStatus... expected) {
@@ -123,7 +124,8 @@ final class ActivityTest {
     void theSeriesAddsUpAllNodesWithoutTheTimeOfLongPolls() {
         IntStream.range(0, 18).forEach(i -> w1.read("shop", "a", 1, 1_000));
         w2.read("shop", "a", 1, 80_000);
-        w2.recorder.record(new FinishedRequest(KEY, true, true, 503, "shop", "", List.of(), 0, 30_000_000));
+        w2.recorder.record(
+                new FinishedRequest(KEY, true, true, 503, "shop", "", List.of(), 0, 30_000_000, Optional.empty()));
         w2.metrics.functionCounter("failovers", "", () -> 3);
         w2.sample(2, 0, 0);
         now += 10_000;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,8 +60,13 @@ abstract class VertxRunFixture {
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
         builder.redirectOutput(
                 directory.resolve(settings.getString("NAME") + ".log").toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("TRIVET_"));
+        builder.environment().keySet().removeIf(name -> name.matches("(TRIVET|OTEL)_.*"));
+        builder.environment().putAll(environmentOf(settings.getString("NAME")));
         processes.add(builder.start());
+    }
+
+    Map<String, String> environmentOf(String node) {
+        return Map.of();
     }
 
     HttpRequest.Builder key(int node) {

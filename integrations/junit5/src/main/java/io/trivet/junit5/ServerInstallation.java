@@ -133,7 +133,7 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
         command.addAll(List.of("-cp", classPath, mainClass, argument));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // The application's agents, debug ports and settings are not meant for the server.
-        builder.environment().keySet().removeIf(name -> name.matches("TRIVET_.*|.*JAVA_(TOOL_)?OPTIONS"));
+        builder.environment().keySet().removeIf(name -> name.matches("(TRIVET|OTEL)_.*|.*JAVA_(TOOL_)?OPTIONS"));
         builder.environment().put("POSTGRES_HOME", postgres.home().toString());
         return builder;
     }

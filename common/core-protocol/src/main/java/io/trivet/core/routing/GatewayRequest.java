@@ -19,7 +19,8 @@ public record GatewayRequest(
         Precondition condition,
         int fingerprint,
         long timeoutMillis,
-        Optional<OperationId> id) {
+        Optional<OperationId> id,
+        RequestTimeline timeline) {
     public static final long DEFAULT_TIMEOUT = 0;
 
     public GatewayRequest {
@@ -29,27 +30,32 @@ public record GatewayRequest(
     }
 
     public static GatewayRequest of(Bytes key, Operation.Action action) {
-        return new GatewayRequest(key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty());
+        return new GatewayRequest(
+                key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty(), RequestTimeline.NONE);
     }
 
     public GatewayRequest withAction(Operation.Action other) {
-        return new GatewayRequest(key, other, condition, fingerprint, timeoutMillis, id);
+        return new GatewayRequest(key, other, condition, fingerprint, timeoutMillis, id, timeline);
     }
 
     public GatewayRequest withCondition(Precondition other) {
-        return new GatewayRequest(key, action, other, fingerprint, timeoutMillis, id);
+        return new GatewayRequest(key, action, other, fingerprint, timeoutMillis, id, timeline);
     }
 
     public GatewayRequest withFingerprint(int other) {
-        return new GatewayRequest(key, action, condition, other, timeoutMillis, id);
+        return new GatewayRequest(key, action, condition, other, timeoutMillis, id, timeline);
     }
 
     public GatewayRequest withTimeoutMillis(long millis) {
-        return new GatewayRequest(key, action, condition, fingerprint, millis, id);
+        return new GatewayRequest(key, action, condition, fingerprint, millis, id, timeline);
     }
 
     public GatewayRequest withId(OperationId clientId) {
-        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId));
+        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId), timeline);
+    }
+
+    public GatewayRequest withTimeline(RequestTimeline other) {
+        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, id, other);
     }
 
     long timeoutOr(long defaultTimeout) {

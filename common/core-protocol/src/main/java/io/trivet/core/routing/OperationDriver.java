@@ -14,6 +14,9 @@ import io.trivet.core.routing.RetrySafety.Attempt;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -40,6 +43,7 @@ final class OperationDriver {
     private final long timeoutMillis;
     private final long deadline;
     private final Promise<GatewayResult> promise = Promise.promise();
+    private final List<Attempt> unanswered = new ArrayList<>(1);
     /** The attempt whose response decides the next step. Empty during a pause or a map fetch. */
     private Optional<Attempt> awaited = Optional.empty();
 
@@ -97,6 +101,8 @@ final class OperationDriver {
         long distanceMillis = gateway.distanceMillis(route.worker(), route.failover());
         schedule(workMillis + transferMillis + distanceMillis, () -> onTimeout(attempt));
         awaited = Optional.of(attempt);
+        attempt.timelineStartNanos = operation.timeline().nowNanos();
+        unanswered.add(attempt);
         gateway.workers
                 .send(route.worker(), retrySafety.request(attempt, partition(), deadline))
                 .onComplete(response -> onCompletion(attempt, response));
@@ -128,11 +134,25 @@ final class OperationDriver {
         if (isFinished()) {
             return;
         }
+        unanswered.remove(attempt);
+        addToTimeline(attempt, response.succeeded() ? describe(response.result().outcome()) : "no_response");
         if (response.succeeded()) {
             onOutcome(attempt, response.result().outcome());
         } else {
             onFailure(attempt, response.cause());
         }
+    }
+
+    private static String describe(OperationOutcome outcome) {
+        if (outcome instanceof Rejected rejection) {
+            return rejection.reason().name().toLowerCase(Locale.ROOT);
+        }
+        return outcome instanceof OperationOutcome.Unknown ? "unknown" : RequestTimeline.SERVED;
+    }
+
+    private void addToTimeline(Attempt attempt, String outcome) {
+        String name = attempt.failover() ? "failover" : "attempt";
+        operation.timeline().add(name, attempt.worker(), outcome, attempt.timelineStartNanos);
     }
 
     private void onFailure(Attempt attempt, Throwable cause) {
@@ -295,6 +315,7 @@ final class OperationDriver {
         nextStep.cancel();
         deadlineTimer.cancel();
         retrySafety.close();
+        unanswered.forEach(attempt -> addToTimeline(attempt, "no_response"));
         promise.complete(result);
     }
 

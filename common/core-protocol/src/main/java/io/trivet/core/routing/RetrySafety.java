@@ -134,6 +134,7 @@ final class RetrySafety {
         private final long mapVersion;
         private final long sentAt;
         private boolean finished;
+        long timelineStartNanos;
 
         /**
          * @param assumedLeader the last known leader at the time of sending

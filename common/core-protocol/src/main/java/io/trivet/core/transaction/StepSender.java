@@ -66,7 +66,8 @@ final class StepSender {
                 Precondition.NONE,
                 request.fingerprint(),
                 Math.max(1, deadlineMillis - gateway.nowMillis()),
-                id);
+                id,
+                request.timeline());
         boolean commit = step instanceof TransactionStep.Decide decide && decide.isCommit();
         return gateway.submit(operation).compose(result -> {
             if (!(result instanceof GatewayResult.Served)) {

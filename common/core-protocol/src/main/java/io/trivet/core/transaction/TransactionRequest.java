@@ -5,6 +5,7 @@ import io.trivet.core.data.Condition;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.TransactionStep.WriteIntent;
+import io.trivet.core.routing.RequestTimeline;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,8 @@ public record TransactionRequest(
         StoredLimit stored,
         int fingerprint,
         long timeoutMillis,
-        Optional<OperationId> id) {
+        Optional<OperationId> id,
+        RequestTimeline timeline) {
     /** The limit for the conditions, and for the different keys of conditions and operations together. */
     public static final int MAX_KEYS = 128;
 
@@ -44,7 +46,8 @@ public record TransactionRequest(
     }
 
     public TransactionRequest withLimits(int readBytes, StoredLimit storedBytes, long millis) {
-        return new TransactionRequest(conditions, operations, readBytes, storedBytes, fingerprint, millis, id);
+        return new TransactionRequest(
+                conditions, operations, readBytes, storedBytes, fingerprint, millis, id, timeline);
     }
 
     /** A get, put, delete or increment. */

@@ -9,6 +9,7 @@ import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.routing.RequestTimeline;
 import io.trivet.http.backend.FinishedRequest;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class Caller {
     private final Map<Bytes, Long> largeBytes = new HashMap<>();
     private final Origin origin;
     private Identity identity;
+    private RequestTimeline timeline = new RequestTimeline(System::nanoTime);
     private Optional<RequestQueue.Turn> turn = Optional.empty();
 
     /** @param privilege the privilege that the request's route requires */
@@ -75,6 +77,10 @@ public final class Caller {
         return identity.user();
     }
 
+    public RequestTimeline timeline() {
+        return timeline;
+    }
+
     /** Returns the turn that the whole request has in a queue. Only requests for keys have one. */
     public RequestQueue.Turn turn() {
         return turn.orElseThrow();
@@ -94,6 +100,7 @@ public final class Caller {
         Origin always = new Origin(() -> true, any -> Future.succeededFuture());
         Caller detached = new Caller(credentials, new Identity(unlimited, "", Optional.empty()), privilege, always);
         detached.turn = turn;
+        detached.timeline = timeline;
         return detached;
     }
 

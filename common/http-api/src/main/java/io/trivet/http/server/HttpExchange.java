@@ -1,6 +1,7 @@
 package io.trivet.http.server;
 
 import io.trivet.auth.Privilege;
+import io.trivet.core.routing.RequestTimeline;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.connection.ClientConnection;
 import io.trivet.http.server.RequestBodyReader.Body;
@@ -42,6 +43,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private boolean accessesKeys;
     private boolean isLongPoll;
     private int requestBytes;
+    private long readyNanos;
 
     HttpExchange(
             HttpDispatcher server,
@@ -182,7 +184,8 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         if (framing.isEmpty()) {
             return Future.succeededFuture(NO_BODY);
         }
-        return readBody(framing, limit).compose(body -> {
+        RequestTimeline timeline = caller.map(Caller::timeline).orElse(RequestTimeline.NONE);
+        return timeline.measure("receive", readBody(framing, limit)).compose(body -> {
             requestBytes = body.bytes().length;
             ticket.resize(requestBytes);
             Future<byte[]> bytes = Future.succeededFuture(body.bytes());
@@ -209,11 +212,13 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     }
 
     private void succeed(ApiResponse response) {
+        readyNanos = System.nanoTime();
         audit.ifPresent(entry -> entry.succeed(response.status()));
         send(response, ticket);
     }
 
     final void fail(Throwable failure) {
+        readyNanos = System.nanoTime();
         audit.ifPresent(entry -> entry.fail(failure));
         send(dialect.errorResponse().apply(toProblem(failure)), ticket);
     }
@@ -244,7 +249,9 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                     // A user must not plant names among the keys of others.
                     caller.filter(known -> status != 403).map(Caller::usedKeys).orElse(List.of()),
                     requestBytes + responseBytes,
-                    TimeUnit.NANOSECONDS.toMicros(nanos)));
+                    TimeUnit.NANOSECONDS.toMicros(nanos),
+                    caller.map(known -> new FinishedRequest.Timing(
+                            method.name(), headers, startNanos, readyNanos, known.timeline()))));
         }
     }
 

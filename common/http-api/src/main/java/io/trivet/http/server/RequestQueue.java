@@ -281,7 +281,7 @@ public final class RequestQueue {
         flow.charge(Math.max(0, baseline - flow.served));
         Scheduler.Cancellable expiry =
                 scheduler.schedule(turn.latestStart() - turn.arrivedAt, () -> dequeue(flow, turn, false));
-        return turn.dequeued.future().andThen(done -> expiry.cancel());
+        return turn.caller.timeline().measure("queue", turn.dequeued.future()).andThen(done -> expiry.cancel());
     }
 
     /** One measure bounds both the number and the memory. {@link RequestMemory} limits the large bodies. */

@@ -98,7 +98,8 @@ public final class ClusterCalls {
                 caller, work, timeoutMillis, turn -> caller.takeTurn(turn).compose(allowed -> rest.get()));
     }
 
-    public Future<GatewayResult> submit(Caller caller, GatewayRequest operation) {
+    public Future<GatewayResult> submit(Caller caller, GatewayRequest request) {
+        GatewayRequest operation = request.withTimeline(caller.timeline());
         long deadline = scheduler.nowMillis() + operation.timeoutMillis();
         if (operation.isRead()) {
             return send(caller, limited(operation, SMALL_BYTES))
@@ -225,7 +226,8 @@ public final class ClusterCalls {
         Work work = new Work(Work.Kind.PAGE, OPERATIONS_PER_PAGE, bytes / 2, 0);
         return transfer(caller, work, bytes, scheduler.nowMillis() + timeoutMillis, turn -> {
             long start = scheduler.nowMillis();
-            return call.apply(turn.millisLeft())
+            return caller.timeline()
+                    .measure("list", call.apply(turn.millisLeft()))
                     .onSuccess(listed -> turn.recordLatency(SEVERAL_LEADERS, loadMillis(start, 0), work.operations()));
         });
     }
@@ -238,9 +240,10 @@ public final class ClusterCalls {
                 new Work(Work.Kind.SNAPSHOT, OPERATIONS_PER_PAGE, bytes / 2, 0),
                 bytes,
                 deadline,
-                turn -> backend.listing()
-                        .page(new Query(span, keys, values, bytes, true, turn.millisLeft()))
-                        .andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
+                turn -> caller.timeline()
+                        .measure(
+                                "list",
+                                backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft()))).andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
         int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
         return attempt.apply(KeyListing.SNAPSHOT_PAGE_KEYS, smallBytes)
                 .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));

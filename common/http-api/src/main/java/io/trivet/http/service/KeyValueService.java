@@ -136,7 +136,8 @@ public final class KeyValueService {
                 options.condition(),
                 user.read().covers(key) ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 options.timeoutMillis(),
-                options.id());
+                options.id(),
+                options.caller().timeline());
         return operations.apply(options.caller(), operation).map(result -> {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
             return outcomes.requireWritten(result, options.id().isPresent());

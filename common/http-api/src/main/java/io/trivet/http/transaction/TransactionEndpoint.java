@@ -108,7 +108,8 @@ public final class TransactionEndpoint implements Endpoint {
                 storedLimit(maxValueBytes),
                 readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 Math.max(1, deadline - nowMillis()),
-                id);
+                id,
+                caller.timeline());
     }
 
     public static StoredLimit storedLimit(int maxValueBytes) {

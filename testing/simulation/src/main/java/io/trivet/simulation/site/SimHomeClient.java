@@ -6,9 +6,11 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.routing.RequestTimeline;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.StoredLimit;
 import io.trivet.simulation.cluster.SimGateway;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
@@ -162,8 +164,9 @@ final class SimHomeClient {
             SimGateway gateway, List<Condition> conditions, TransactionRequest.Item... writes) {
         List<TransactionRequest.Item> items = new ArrayList<>(List.of(writes));
         items.add(new TransactionRequest.Item(LOCAL, new Operation.Action.Put(run.nextValue(), "", 0)));
-        return gateway.submit(new TransactionRequest(
-                        conditions, items, 0, TransactionRequest.StoredLimit.NONE, 0, 700, Optional.empty()))
+        TransactionRequest request = new TransactionRequest(
+                conditions, items, 0, StoredLimit.NONE, 0, 700, Optional.empty(), RequestTimeline.NONE);
+        return gateway.submit(request)
                 .map(outcome -> outcome instanceof TransactionOutcome.Decided decided
                                 && decided.decision().isCommitted()
                         ? Optional.of(decided)

@@ -8,6 +8,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.routing.RequestTimeline;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.StoredLimit;
@@ -75,7 +76,8 @@ final class SimTransactionClient {
                 stored,
                 history.nextNumber(),
                 cluster.profile().timeoutMillis(random.pick(List.of(100, 700, 700))),
-                Optional.empty());
+                Optional.empty(),
+                RequestTimeline.NONE);
         Optional<OperationId> id = random.below(4) < cluster.profile().load().clientIdQuarters() + 1
                 ? Optional.of(OperationId.of(
                         cluster.pickGateway(random).time().wallClockMillis(), random.nextLong(), random.nextLong()))
@@ -129,7 +131,8 @@ final class SimTransactionClient {
                 plain.stored(),
                 plain.fingerprint(),
                 plain.timeoutMillis(),
-                id);
+                id,
+                RequestTimeline.NONE);
         cluster.trace().add(() -> "transaction " + plain.fingerprint() + " at " + gateway + ": " + request);
         int number = ++awaited;
         gateway.submit(request)

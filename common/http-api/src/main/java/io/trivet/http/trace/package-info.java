@@ -1,0 +1,2 @@
+/** Logs slow requests, and exports traces. */
+package io.trivet.http.trace;
