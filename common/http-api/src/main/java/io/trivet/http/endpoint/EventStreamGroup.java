@@ -27,7 +27,9 @@ final class EventStreamGroup {
     /** Up to this many streams are written immediately. More are written in rounds, which combines their events. */
     private static final int MAX_DIRECT_STREAMS = 32;
 
-    private static final int STREAMS_PER_PAUSE_MILLI = 2;
+    /** A pause is this many times as long as its round, so that streams leave most of the loop to requests. */
+    private static final int PAUSE_FACTOR = 2;
+
     private static final long MAX_PAUSE_MILLIS = 200;
     private static final long SLICE_MILLIS = 5;
 
@@ -136,12 +138,12 @@ final class EventStreamGroup {
         if (roundScheduled) {
             List<EventStream> round = List.copyOf(due);
             due.clear();
-            continueRound(round, 0);
+            continueRound(round, 0, scheduler.nowMillis());
         }
     }
 
     /** Yields to other work every few milliseconds, and pauses before the next round. */
-    private void continueRound(List<EventStream> round, int from) {
+    private void continueRound(List<EventStream> round, int from, long startedAt) {
         long until = scheduler.nowMillis() + SLICE_MILLIS;
         int at = from;
         while (at < round.size() && scheduler.nowMillis() <= until) {
@@ -149,9 +151,10 @@ final class EventStreamGroup {
         }
         int next = at;
         if (next < round.size()) {
-            scheduler.schedule(1, () -> continueRound(round, next));
+            scheduler.schedule(1, () -> continueRound(round, next, startedAt));
         } else {
-            scheduler.schedule(Math.min(MAX_PAUSE_MILLIS, round.size() / STREAMS_PER_PAUSE_MILLI), this::startRound);
+            long pauseMillis = PAUSE_FACTOR * (scheduler.nowMillis() - startedAt);
+            scheduler.schedule(Math.min(MAX_PAUSE_MILLIS, pauseMillis), this::startRound);
         }
     }
 }
