@@ -65,7 +65,7 @@ final class InMemoryWatchFeedClient implements WatchFeedClient {
     @Override
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
         ChangeBatch now = answer(poll);
-        if (!poll.isLongPoll() || !now.partitions().isEmpty()) {
+        if (poll.waitMillis() <= 1 || !now.partitions().isEmpty()) {
             return Future.succeededFuture(now);
         }
         Waiting mine = new Waiting(poll, Promise.promise());

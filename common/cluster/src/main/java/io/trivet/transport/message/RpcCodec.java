@@ -46,6 +46,7 @@ public final class RpcCodec {
     private static final int SCRUB_NOW = 20;
     private static final int REPORT_DAMAGE = 21;
     private static final int GET_ACTIVITY = 22;
+    private static final int POLL_FILTERED_CHANGES = 23;
 
     // Responses
     private static final int FROM_REPLICA = 0;
@@ -140,7 +141,7 @@ public final class RpcCodec {
             out.writeVarint(page.limit());
             out.writeBoolean(page.includeValues());
         } else if (request instanceof RpcRequest.PollChanges watch) {
-            out.writeByte(POLL_CHANGES);
+            out.writeByte(watch.poll().isFiltered() ? POLL_FILTERED_CHANGES : POLL_CHANGES);
             WatchCodec.writeRequest(out, watch.poll());
         } else if (request instanceof RpcRequest.Backup backup) {
             out.writeByte(BACKUP);
@@ -185,6 +186,7 @@ public final class RpcCodec {
                 new RpcRequest.ListStoredKeys(in.readBytes(), in.readVarint(Integer.MAX_VALUE), in.readBoolean());
             case PING -> new RpcRequest.Ping();
             case POLL_CHANGES -> new RpcRequest.PollChanges(WatchCodec.readRequest(in));
+            case POLL_FILTERED_CHANGES -> new RpcRequest.PollChanges(WatchCodec.readFilteredRequest(in));
             case BACKUP -> new RpcRequest.Backup(BackupCodec.readRequest(in));
             case LINK -> new RpcRequest.Link(LinkCodec.readLinkRequest(in));
             case SCRUB_NOW -> new RpcRequest.ScrubNow(in.readPartition(), in.readBytes(), in.readBoolean());

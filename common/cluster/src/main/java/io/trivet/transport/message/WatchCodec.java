@@ -30,6 +30,9 @@ public final class WatchCodec {
         out.writeBoolean(poll.includeValues());
         out.writeVarint(poll.waitMillis());
         out.writeOptional(poll.prefixes(), (to, set) -> to.writeList(set.prefixes(), ByteWriter::writeBytes));
+        if (poll.isFiltered()) {
+            out.writeList(poll.keys().prefixes(), ByteWriter::writeBytes);
+        }
     }
 
     public static ChangePoll readRequest(ByteReader in) {
@@ -37,7 +40,14 @@ public final class WatchCodec {
                 in.readList(MIN_PARTITION_POSITION_BYTES, WatchCodec::readPartitionPosition),
                 in.readBoolean(),
                 in.readVarint(Integer.MAX_VALUE),
-                in.readOptional(WatchCodec::readPrefixes));
+                in.readOptional(WatchCodec::readPrefixes),
+                PrefixSet.ALL);
+    }
+
+    static ChangePoll readFilteredRequest(ByteReader in) {
+        ChangePoll poll = readRequest(in).withKeys(readPrefixes(in));
+        require(poll.isFiltered(), "a filter that matches all keys");
+        return poll;
     }
 
     private static PrefixSet readPrefixes(ByteReader in) {

@@ -73,6 +73,8 @@ final class RequestFormatTest {
         addThird("replica.read-stamp", new RpcRequest.ToReplica(new ReplicaRequest.ReadStamp(5, BALLOT, KEY)));
         addThird("replica.check-range", new RpcRequest.ToReplica(new ReplicaRequest.CheckRange(5, BALLOT, KEY, 100)));
         addThird("get-activity", new RpcRequest.GetActivity());
+        ChangePoll filtered = new ChangePoll(List.of(), true, 500, Optional.empty(), new PrefixSet(List.of(KEY)));
+        third.add(FORMAT, "poll-filtered-changes", new RpcRequest.PollChanges(filtered));
         addThird("scrub-now", new RpcRequest.ScrubNow(5, KEY, true));
         for (RowDamage.Kind kind : RowDamage.Kind.values()) {
             addThird("report-damage." + kind, new RpcRequest.ReportDamage(5, KEY, kind));
@@ -135,7 +137,7 @@ final class RequestFormatTest {
         add(
                 "poll-changes",
                 new RpcRequest.PollChanges(
-                        new ChangePoll(positions, true, 500, Optional.of(new PrefixSet(List.of(KEY))))));
+                        new ChangePoll(positions, true, 500, Optional.of(new PrefixSet(List.of(KEY))), PrefixSet.ALL)));
     }
 
     private void addCommands() {

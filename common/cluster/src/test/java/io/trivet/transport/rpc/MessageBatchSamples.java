@@ -179,7 +179,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 natural(),
                 random.nextBoolean()
                         ? Optional.empty()
-                        : Optional.of(new PrefixSet(listOf(3, () -> Bytes.utf8("p" + natural())))));
+                        : Optional.of(new PrefixSet(listOf(3, () -> Bytes.utf8("p" + natural())))),
+                random.nextBoolean() ? PrefixSet.ALL : new PrefixSet(listOf(3, this::bytes)));
     }
 
     private ChangeBatch changes() {

@@ -3,11 +3,12 @@ package io.trivet.core.watch;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A leader's bounded buffer of the latest changes in one partition, oldest first. It keeps only the newest change per
@@ -16,22 +17,21 @@ import java.util.Optional;
  * <p>The buffer survives a ballot renewal if no other worker has led in between.
  */
 final class ChangeBuffer {
-    /** The sequence number of changes found by a scan. It sorts before all live changes. */
-    private static final long SCANNED_SEQUENCE = 0;
-
     private final WatchFeed.Limits limits;
     private final Ballot firstBallot;
-    private final Map<Bytes, NumberedChange> changes = new LinkedHashMap<>();
+    /** By sequence number. The changes that a scan has found have negative numbers. */
+    private final NavigableMap<Long, Change> changes = new TreeMap<>();
+
+    private final Map<Bytes, Long> sequences = new HashMap<>();
     private Ballot lastBallot;
     private long evictedSequence;
     private long newestSequence;
+    private long scannedSequence;
     private long totalBytes;
     /** If present, the buffer holds every key that was written under this or a later ballot. */
     private Optional<Ballot> scannedSince = Optional.empty();
 
     private Optional<Ballot> gapUpTo = Optional.empty();
-
-    private record NumberedChange(long sequence, Change change) {}
 
     /** The result of looking up the changes after a position. */
     sealed interface Lookup {
@@ -63,15 +63,15 @@ final class ChangeBuffer {
         lastBallot = to;
     }
 
-    void add(long sequence, Change change) {
-        newestSequence = sequence;
-        put(sequence, change);
+    void add(Change change) {
+        put(++newestSequence, change);
         enforceLimits();
     }
 
     private void put(long sequence, Change change) {
-        Optional.ofNullable(changes.remove(change.key())).ifPresent(old -> totalBytes -= old.change.estimatedBytes());
-        changes.put(change.key(), new NumberedChange(sequence, change));
+        Optional.ofNullable(sequences.put(change.key(), sequence))
+                .ifPresent(old -> totalBytes -= changes.remove(old).estimatedBytes());
+        changes.put(sequence, change);
         totalBytes += change.estimatedBytes();
     }
 
@@ -82,11 +82,10 @@ final class ChangeBuffer {
     }
 
     private void evictEldest() {
-        Iterator<NumberedChange> eldest = changes.values().iterator();
-        NumberedChange evicted = eldest.next();
-        eldest.remove();
-        totalBytes -= evicted.change.estimatedBytes();
-        evictedSequence = Math.max(evictedSequence, evicted.sequence);
+        Map.Entry<Long, Change> evicted = changes.pollFirstEntry();
+        sequences.remove(evicted.getValue().key());
+        totalBytes -= evicted.getValue().estimatedBytes();
+        evictedSequence = Math.max(evictedSequence, evicted.getKey());
         scannedSince = Optional.empty();
     }
 
@@ -102,11 +101,9 @@ final class ChangeBuffer {
             markGap(since);
             return;
         }
-        List<NumberedChange> buffered = List.copyOf(changes.values());
-        changes.clear();
-        totalBytes = 0;
-        stored.forEach(change -> put(SCANNED_SEQUENCE, change));
-        buffered.forEach(later -> put(later.sequence, later.change));
+        stored.stream()
+                .filter(change -> !sequences.containsKey(change.key()))
+                .forEach(change -> put(--scannedSequence, change));
         scannedSince = Optional.of(since);
         enforceLimits();
         if (scannedSince.isEmpty()) {
@@ -123,45 +120,57 @@ final class ChangeBuffer {
         return new WatchPosition(lastBallot, newestSequence);
     }
 
-    Lookup changesSince(WatchPosition from, int maxBytes) {
+    Lookup changesSince(WatchPosition from, PrefixSet keys, int maxBytes) {
         if (from.equals(WatchPosition.NONE)) {
             return new Lookup.Available(List.of(), position());
         }
         if (from.ballot().isAbove(lastBallot)) {
             return new Lookup.NewerLeader();
         }
-        boolean sameLeadership = !from.ballot().isBelow(firstBallot);
-        if (sameLeadership && from.sequence() >= evictedSequence && from.sequence() <= newestSequence) {
-            return changesAfter(from.sequence(), maxBytes);
+        if (reaches(from)) {
+            return changesAfter(from.sequence(), keys, maxBytes);
         }
         if (scannedSince.filter(since -> !from.ballot().isBelow(since)).isPresent()) {
-            return new Lookup.Available(changesFromBallot(from.ballot()), position());
+            return new Lookup.Available(changesFromBallot(from.ballot(), keys), position());
         }
         return gapUpTo.filter(since -> !from.ballot().isAbove(since)).isPresent()
                 ? new Lookup.Gap(position())
                 : new Lookup.NeedsScan();
     }
 
-    private Lookup changesAfter(long after, int maxBytes) {
+    /** Whether the buffer has all changes after the position. */
+    boolean reaches(WatchPosition from) {
+        boolean sameLeadership = !from.ballot().isBelow(firstBallot);
+        return sameLeadership && from.sequence() >= evictedSequence && from.sequence() <= newestSequence;
+    }
+
+    /** Returns the result of a scan together with the changes since its start, which the buffer must reach. */
+    Lookup.Available update(List<Change> scanned, WatchPosition start, PrefixSet keys) {
+        Map<Bytes, Change> newest = new TreeMap<>();
+        List<Change> later =
+                changesAfter(start.sequence(), keys, Integer.MAX_VALUE).changes();
+        scanned.forEach(change -> newest.put(change.key(), change));
+        later.forEach(change -> newest.put(change.key(), change));
+        return new Lookup.Available(List.copyOf(newest.values()), position());
+    }
+
+    private Lookup.Available changesAfter(long after, PrefixSet keys, int maxBytes) {
         List<Change> result = new ArrayList<>();
         int bytes = 0;
-        for (NumberedChange buffered : changes.values()) {
-            if (buffered.sequence > after) {
-                if (bytes > maxBytes) {
-                    NumberedChange end =
-                            changes.get(result.get(result.size() - 1).key());
-                    return new Lookup.Available(result, new WatchPosition(lastBallot, end.sequence));
-                }
-                result.add(buffered.change);
-                bytes += buffered.change.estimatedBytes();
+        for (Map.Entry<Long, Change> buffered : changes.tailMap(after, false).entrySet()) {
+            if (bytes > maxBytes) {
+                return new Lookup.Available(result, new WatchPosition(lastBallot, changes.lowerKey(buffered.getKey())));
+            } else if (keys.matches(buffered.getValue().key())) {
+                result.add(buffered.getValue());
+                bytes += buffered.getValue().estimatedBytes();
             }
         }
         return new Lookup.Available(result, position());
     }
 
-    private List<Change> changesFromBallot(Ballot since) {
+    private List<Change> changesFromBallot(Ballot since, PrefixSet keys) {
         return changes.values().stream()
-                .map(NumberedChange::change)
+                .filter(change -> keys.matches(change.key()))
                 .filter(change -> MissedChangeScan.mayBeMissed(change.stamp(), since))
                 .toList();
     }

@@ -10,15 +10,28 @@ import java.util.Optional;
  * @param waitMillis how long the lane waits for a change. With 0 it does not wait, and also reports unchanged
  *     partitions.
  * @param prefixes the keys that must expire on time; empty if the gateway's earlier prefixes still apply
+ * @param keys the lane leaves out the changes of all other keys
  */
 public record ChangePoll(
-        List<PartitionPosition> positions, boolean includeValues, long waitMillis, Optional<PrefixSet> prefixes) {
-    public ChangePoll(List<PartitionPosition> positions, boolean includeValues, long waitMillis) {
-        this(positions, includeValues, waitMillis, Optional.empty());
+        List<PartitionPosition> positions,
+        boolean includeValues,
+        long waitMillis,
+        Optional<PrefixSet> prefixes,
+        PrefixSet keys) {
+    public ChangePoll withKeys(PrefixSet other) {
+        return new ChangePoll(positions, includeValues, waitMillis, prefixes, other);
+    }
+
+    public boolean isFiltered() {
+        return !keys.equals(PrefixSet.ALL);
     }
 
     /** The position up to which the gateway knows a partition's changes. */
     public record PartitionPosition(int partition, WatchPosition position) {}
+
+    boolean catchesUpOnPrefix() {
+        return !isLongPoll() && isFiltered() && keys.prefixes().size() == 1;
+    }
 
     public boolean isLongPoll() {
         return waitMillis > 0;

@@ -1,8 +1,11 @@
 package io.trivet.core.watch;
 
+import io.trivet.core.Scheduler;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Produces the live stream that all watchers of a gateway share. It keeps one long poll open to every lane that leads a
@@ -19,20 +23,34 @@ final class ChangePoller {
     static final long REFRESH_INTERVAL_MILLIS = 100;
     private static final long LONG_POLL_MILLIS = 5_000;
     private static final long GRACE_MILLIS = 1_000;
+    private static final long MAX_UPDATE_MILLIS = 500;
+    private static final long UPDATE_PAUSE_MILLIS = 10;
+    /** Each poll carries the prefixes of its keys, so they must be small. */
+    private static final int MAX_KEYS_BYTES = 8 << 10;
 
     private final WatchFeedClient source;
+    private final Scheduler scheduler;
     private final Consumer<PartitionChanges> listener;
+    private final Runnable onCovered;
     private final Map<Integer, WatchPosition> positions = new TreeMap<>();
     private final Map<String, OpenPoll> openPolls = new HashMap<>();
     private boolean includeValues;
     private PrefixSet prefixes = PrefixSet.EMPTY;
     private boolean mustSendPrefixes;
+    /** An update makes the wanted keys the keys of all polls. At its end, they become the answered keys. */
+    private PrefixSet wantedKeys = PrefixSet.EMPTY;
 
-    private record OpenPoll(List<Integer> partitions, boolean includeValues) {}
+    private PrefixSet keys = PrefixSet.EMPTY;
+    private PrefixSet answeredKeys = PrefixSet.EMPTY;
+    private boolean isUpdatingKeys;
 
-    ChangePoller(WatchFeedClient source, Consumer<PartitionChanges> listener) {
+    private record OpenPoll(List<Integer> partitions, boolean includeValues, PrefixSet keys) {}
+
+    ChangePoller(WatchFeedClient source, Scheduler scheduler, Consumer<PartitionChanges> listener, Runnable onCovered) {
         this.source = source;
+        this.scheduler = scheduler;
         this.listener = listener;
+        this.onCovered = onCovered;
     }
 
     Optional<WatchPosition> position(int partition) {
@@ -57,6 +75,49 @@ final class ChangePoller {
         prefixes = watched;
     }
 
+    /** The first responses for a new prefix may have changes from long before the watch, so they do not count. */
+    boolean covers(WatchFilter filter) {
+        return answeredKeys.matches(filter.prefix()) && keys.matches(filter.prefix());
+    }
+
+    void addKeys(Bytes prefix) {
+        if (!wantedKeys.matches(prefix)) {
+            setKeys(Stream.concat(wantedKeys.prefixes().stream(), Stream.of(prefix)));
+        }
+    }
+
+    void setKeys(Stream<Bytes> watched) {
+        wantedKeys = new PrefixSet(PrefixSet.shorten(watched.toList(), MAX_KEYS_BYTES));
+        if (!isUpdatingKeys) {
+            isUpdatingKeys = true;
+            scheduler.runAtEndOfTurn(this::updateKeys);
+        }
+    }
+
+    /** One update runs at a time, because each update drops the responses to earlier polls. */
+    private void updateKeys() {
+        isUpdatingKeys = !wantedKeys.equals(keys);
+        if (isUpdatingKeys) {
+            keys = wantedKeys;
+            List<Future<ChangeBatch>> polls = new ArrayList<>();
+            new TreeMap<>(openPolls)
+                    .forEach((lane, open) -> polls.add(poll(lane, open.partitions, Optional.empty(), 1)));
+            Future<?> all = Future.join(polls).otherwiseEmpty(); // The next refresh repeats a failed poll.
+            Future.any(all, scheduler.delay(MAX_UPDATE_MILLIS)).onComplete(first -> finishUpdate(all.isComplete()));
+        }
+    }
+
+    private void finishUpdate(boolean inTime) {
+        if (!inTime) {
+            // Otherwise each new prefix would wait for the slow lane, and would drop that lane's response.
+            wantedKeys = PrefixSet.ALL;
+            keys = PrefixSet.ALL;
+        }
+        answeredKeys = keys;
+        scheduler.schedule(UPDATE_PAUSE_MILLIS, this::updateKeys);
+        onCovered.run();
+    }
+
     /** Forgets all positions and ignores outstanding responses. The next refresh starts from the present. */
     void stop() {
         openPolls.clear();
@@ -75,32 +136,34 @@ final class ChangePoller {
         }
         openPolls.keySet().retainAll(byLane.keySet());
         byLane.forEach((address, led) -> {
-            if (mustSendPrefixes || !new OpenPoll(led, includeValues).equals(openPolls.get(address))) {
-                poll(address, led, Optional.of(prefixes));
+            if (mustSendPrefixes || !new OpenPoll(led, includeValues, keys).equals(openPolls.get(address))) {
+                poll(address, led, Optional.of(prefixes), LONG_POLL_MILLIS);
             }
         });
         mustSendPrefixes = false;
     }
 
-    private void poll(String address, List<Integer> partitions, Optional<PrefixSet> watched) {
-        OpenPoll poll = new OpenPoll(partitions, includeValues);
+    private Future<ChangeBatch> poll(
+            String address, List<Integer> partitions, Optional<PrefixSet> watched, long waitMillis) {
+        OpenPoll poll = new OpenPoll(partitions, includeValues, keys);
         openPolls.put(address, poll);
         List<PartitionPosition> from = partitions.stream()
                 .map(partition ->
                         new PartitionPosition(partition, positions.getOrDefault(partition, WatchPosition.NONE)))
                 .toList();
-        source.poll(
+        return source.poll(
                         address,
-                        new ChangePoll(from, includeValues, LONG_POLL_MILLIS, watched),
+                        new ChangePoll(from, includeValues, waitMillis, watched, keys),
                         LONG_POLL_MILLIS + GRACE_MILLIS)
-                .onComplete(response -> onResponse(address, poll, response));
+                .andThen(response -> onResponse(address, poll, response));
     }
 
     private void onResponse(String address, OpenPoll poll, AsyncResult<ChangeBatch> response) {
         boolean current = openPolls.get(address) == poll;
-        // If a new watcher needs values, drop this response. The next poll returns the same changes with values.
+        // If a new watcher needs values or more keys, drop this response. The next poll starts at the same positions.
         boolean lacksValues = includeValues && !poll.includeValues;
-        if (response.succeeded() && !lacksValues && (current || !openPolls.isEmpty())) {
+        boolean lacksKeys = !keys.equals(poll.keys) && !keys.beyond(poll.keys).isEmpty();
+        if (response.succeeded() && !lacksValues && !lacksKeys && (current || !openPolls.isEmpty())) {
             response.result().partitions().forEach(this::deliver);
         }
         if (!current) {
@@ -112,7 +175,7 @@ final class ChangePoller {
         if (gone) {
             openPolls.remove(address);
         } else {
-            poll(address, led, Optional.empty());
+            poll(address, led, Optional.empty(), LONG_POLL_MILLIS);
         }
     }
 

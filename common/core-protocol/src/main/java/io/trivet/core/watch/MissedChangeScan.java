@@ -3,11 +3,11 @@ package io.trivet.core.watch;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.Leadership;
+import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -15,11 +15,12 @@ import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Scans a verified leader's store for the changes that a watcher may have missed since a given ballot.
@@ -28,6 +29,8 @@ import java.util.TreeMap;
  */
 final class MissedChangeScan {
     private static final int PAGE_SIZE = 256;
+    /** Most prefixes have only a few keys in one partition. */
+    private static final int FIRST_PAGE_SIZE = 8;
     /** Bounds memory, because each key may have a large value. */
     private static final int MAX_PARALLEL_READS = 32;
 
@@ -35,21 +38,20 @@ final class MissedChangeScan {
     private final int partition;
     private final Leadership leadership;
     private final KeyCache cache;
+    private final Bytes prefix;
     private final Ballot since;
     private final WatchFeed.Limits limits;
+    private final Set<Bytes> candidates = new TreeSet<>();
     private final Map<Bytes, Change> found = new TreeMap<>();
+    private long foundBytes;
 
     MissedChangeScan(
-            LaneReplicas replicas,
-            int partition,
-            Leadership leadership,
-            KeyCache cache,
-            Ballot since,
-            WatchFeed.Limits limits) {
+            LaneReplicas replicas, int partition, Leader leader, Bytes prefix, Ballot since, WatchFeed.Limits limits) {
         this.replicas = replicas;
         this.partition = partition;
-        this.leadership = leadership;
-        this.cache = cache;
+        this.leadership = leader.leadership();
+        this.cache = leader.cache();
+        this.prefix = prefix;
         this.since = since;
         this.limits = limits;
     }
@@ -57,9 +59,10 @@ final class MissedChangeScan {
     /** Returns empty if there are too many changes or a missed delete may be purged. Fails if the leadership ends. */
     Future<Optional<List<Change>>> run() {
         // List the dirty keys first. Otherwise a key stored during the scan could be missed in both places.
-        List<Bytes> dirtyKeys = cache.dirtyKeys();
-        return readAll(dirtyKeys)
-                .compose(done -> FutureSequence.repeat(new KeySelection.All(Bytes.EMPTY), this::scan))
+        cache.dirtyKeys().forEach(this::addCandidate);
+        return FutureSequence.repeat(new KeySelection.All(prefix), this::scan)
+                .compose(listed ->
+                        FutureSequence.forEachInBatches(List.copyOf(candidates), MAX_PARALLEL_READS, this::read))
                 .compose(read -> cache.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
                 .map(watermark -> exceedsLimit() || mayHaveMissedPurge(PurgeWatermark.of(watermark))
                         ? Optional.<List<Change>>empty()
@@ -70,46 +73,40 @@ final class MissedChangeScan {
 
     /** Returns the selection of the next page. */
     private Future<Optional<KeySelection.All>> scan(KeySelection.All selection) {
-        if (exceedsLimit()) {
-            return Future.succeededFuture(Optional.empty());
-        }
-        return replicas.handle(new ReplicaRequest.ListKeys(partition, leadership.ballot(), selection, PAGE_SIZE))
+        int size = selection.from().equals(prefix) ? FIRST_PAGE_SIZE : PAGE_SIZE;
+        return replicas.handle(new ReplicaRequest.ListKeys(partition, leadership.ballot(), selection, size))
                 .compose(response -> response instanceof ReplicaResponse.KeyPage page
-                        ? readAll(page)
-                                .map(page.hasMore() ? Optional.of(selection.after(page.last())) : Optional.empty())
+                        ? Future.succeededFuture(onPage(selection, page))
                         : Future.failedFuture("the leadership ended during the scan for missed changes"));
     }
 
-    private Future<Void> readAll(ReplicaResponse.KeyPage page) {
-        return readAll(page.keys().stream()
+    private Optional<KeySelection.All> onPage(KeySelection.All selection, ReplicaResponse.KeyPage page) {
+        page.keys().stream()
                 .filter(stored -> stored.isUnreadable() || mayBeMissed(stored.stamp(), since))
-                .map(RowSummary::key)
-                .toList());
+                .forEach(stored -> addCandidate(stored.key()));
+        boolean continues = page.hasMore() && page.last().key().startsWith(prefix) && !exceedsLimit();
+        return continues ? Optional.of(selection.after(page.last())) : Optional.empty();
     }
 
-    private Future<Void> readAll(List<Bytes> keys) {
-        if (keys.isEmpty()) {
+    private void addCandidate(Bytes key) {
+        if (key.startsWith(prefix) && WatchFilter.isWatchable(key)) {
+            candidates.add(key);
+        }
+    }
+
+    private Future<Void> read(Bytes key) {
+        if (exceedsLimit()) {
             return Future.succeededFuture();
         }
-        int count = Math.min(MAX_PARALLEL_READS, keys.size());
-        return read(keys.subList(0, count)).compose(read -> readAll(keys.subList(count, keys.size())));
-    }
-
-    private Future<Void> read(List<Bytes> keys) {
-        List<Future<Void>> reads = new ArrayList<>();
-        for (Bytes key : keys) {
-            if (WatchFilter.isWatchable(key)) {
-                reads.add(cache.rewrite(key, row -> Optional.empty())
-                        .onSuccess(row -> row.ifPresent(chosen -> keepIfNew(key, chosen)))
-                        .mapEmpty());
-            }
-        }
-        return Future.all(reads).mapEmpty();
+        return cache.rewrite(key, row -> Optional.empty())
+                .onSuccess(row -> row.ifPresent(chosen -> keepIfNew(key, chosen)))
+                .mapEmpty();
     }
 
     private void keepIfNew(Bytes key, Row row) {
         if (mayBeMissed(row.stamp(), since)) {
             found.put(key, Change.of(key, row, limits.maxValueBytes()));
+            foundBytes += found.get(key).estimatedBytes();
         }
     }
 
@@ -124,6 +121,6 @@ final class MissedChangeScan {
     }
 
     private boolean exceedsLimit() {
-        return found.size() > limits.maxKeys();
+        return candidates.size() > limits.maxKeys() || foundBytes > limits.maxBytes();
     }
 }

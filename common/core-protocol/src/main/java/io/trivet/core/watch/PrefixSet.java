@@ -13,16 +13,21 @@ import java.util.stream.Stream;
  * @param prefixes sorted; no prefix starts with another
  */
 public record PrefixSet(List<Bytes> prefixes) {
+    public static final PrefixSet ALL = new PrefixSet(List.of(Bytes.EMPTY));
     static final PrefixSet EMPTY = new PrefixSet(List.of());
     private static final int MAX_BYTES = 128 << 10;
     private static final int ENTRY_BYTES = 16;
 
     public PrefixSet {
+        prefixes = shorten(prefixes, MAX_BYTES);
+    }
+
+    static List<Bytes> shorten(List<Bytes> prefixes, int maxBytes) {
         List<Bytes> kept = outermost(prefixes, Integer.MAX_VALUE);
-        while (kept.stream().mapToLong(prefix -> ENTRY_BYTES + prefix.length()).sum() > MAX_BYTES) {
+        while (kept.stream().mapToLong(prefix -> ENTRY_BYTES + prefix.length()).sum() > maxBytes) {
             kept = outermost(kept, kept.stream().mapToInt(Bytes::length).max().orElseThrow() * 3 / 4);
         }
-        prefixes = List.copyOf(kept);
+        return List.copyOf(kept);
     }
 
     private static List<Bytes> outermost(List<Bytes> prefixes, int maxLength) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Fetches the changes that resuming watchers have missed. Only a few polls run at a time, because all watchers may
+ * Fetches the changes that watchers have missed. Only a few polls run at a time, because all watchers may
  * reconnect at once.
  */
 final class WatchCatchUp {
@@ -82,7 +82,9 @@ final class WatchCatchUp {
                 all.stream().limit(MAX_PARTITIONS_PER_POLL).toList();
         openPolls++;
         session.startPoll(positions);
-        source.poll(address, new ChangePoll(positions, session.filter().includeValues(), 0), TIMEOUT_MILLIS)
+        PrefixSet keys = new PrefixSet(List.of(session.filter().prefix()));
+        ChangePoll poll = new ChangePoll(positions, session.filter().includeValues(), 0, Optional.empty(), keys);
+        source.poll(address, poll, TIMEOUT_MILLIS)
                 .onSuccess(batch -> deliver(session, positions, batch.partitions()))
                 .onComplete(response -> onPollFinished(session, positions));
     }

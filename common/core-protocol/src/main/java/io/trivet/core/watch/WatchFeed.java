@@ -1,5 +1,6 @@
 package io.trivet.core.watch;
 
+import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.replica.LaneReplicas;
@@ -7,13 +8,17 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
+import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -21,10 +26,14 @@ import java.util.function.Supplier;
  * no gateway has polled recently are not buffered and cost nothing.
  */
 public final class WatchFeed {
-    /** Changes within this delay share one response. */
+    /** The first change is sent at once. Further changes within this delay share one response. */
     private static final long BATCH_DELAY_MILLIS = 5;
     /** A partition stays buffered for this long after its last poll, so that gateways can resume. */
-    private static final long KEEP_MILLIS = 60_000;
+    private static final long KEEP_MILLIS = 600_000;
+    /** Gateways get new positions once changes have filled this part of a buffer, long before it drops the old ones. */
+    private static final double MAX_UNREPORTED_PART = 0.25;
+    /** A poll starts no more scans after this time, so that the response arrives before the gateway's timeout. */
+    private static final long PREFIX_SCANS_MILLIS = 1_000;
 
     private static final int MAX_WAITING_POLLS = 1_024;
 
@@ -33,9 +42,10 @@ public final class WatchFeed {
     private final WatchedKeyExpiry expiry;
     private final Map<Integer, WatchedPartition> watched = new TreeMap<>();
     private final Map<String, WaitingPoll> waiting = new TreeMap<>();
+    private final Set<String> dueCallers = new TreeSet<>();
     private Supplier<Optional<LaneReplicas>> replicas = Optional::empty;
     private long sequence = 1;
-    private boolean flushScheduled;
+    private long nextFlushAt = Long.MIN_VALUE;
 
     public WatchFeed(Scheduler scheduler, Limits limits) {
         this.scheduler = scheduler;
@@ -47,11 +57,15 @@ public final class WatchFeed {
         private final ChangeBuffer buffer;
         private long polledAt;
         private boolean scanning;
+        private double unreportedPart;
+        private Optional<PrefixScan> lastPrefixScan = Optional.empty();
 
         WatchedPartition(ChangeBuffer buffer) {
             this.buffer = buffer;
         }
     }
+
+    private record PrefixScan(Bytes prefix, Ballot since, WatchPosition start, Future<Optional<List<Change>>> rows) {}
 
     private record WaitingPoll(ChangePoll poll, Promise<ChangeBatch> response) {}
 
@@ -62,13 +76,7 @@ public final class WatchFeed {
 
     public void onChosen(int partition, Bytes key, Row row) {
         expiry.onChosen(partition, key, row);
-        if (!watched.isEmpty()) {
-            record(partition, key, row);
-        }
-    }
-
-    private void record(int partition, Bytes key, Row row) {
-        WatchedPartition entry = watched.get(partition);
+        WatchedPartition entry = watched.isEmpty() ? null : watched.get(partition);
         if (entry == null || !WatchFilter.isWatchable(key)) {
             return;
         }
@@ -76,8 +84,19 @@ public final class WatchFeed {
             watched.remove(partition);
             return;
         }
-        entry.buffer.add(++sequence, Change.of(key, row, limits.maxValueBytes()));
-        scheduleFlush();
+        Change change = Change.of(key, row, limits.maxValueBytes());
+        sequence++; // Keeps the numbers of a later buffer above those of this buffer.
+        entry.buffer.add(change);
+        entry.unreportedPart += Math.max(1.0 / limits.maxKeys(), (double) change.estimatedBytes() / limits.maxBytes());
+        if (entry.unreportedPart >= MAX_UNREPORTED_PART) {
+            watched.values().forEach(each -> each.unreportedPart = 0);
+            respondToAllSoon();
+        }
+        waiting.forEach((caller, open) -> {
+            if (open.poll.keys().matches(key)) {
+                respondSoon(caller);
+            }
+        });
     }
 
     public void onBallotRenewed(int partition, Ballot to, boolean rowsKept) {
@@ -85,6 +104,8 @@ public final class WatchFeed {
         // If the leader dropped its cache, another worker may have led in between. The buffer would lack those changes.
         if (rowsKept) {
             entry.ifPresent(current -> current.buffer.onBallotRenewed(to));
+            // A purge may follow. After a failover, a position under the former ballot would then be a gap.
+            respondToAllSoon();
         } else {
             onLeadershipEnded(partition);
         }
@@ -93,13 +114,13 @@ public final class WatchFeed {
     public void onLeadershipEnded(int partition) {
         expiry.onLeadershipEnded(partition);
         if (watched.remove(partition) != null) {
-            scheduleFlush();
+            respondToAllSoon();
         }
     }
 
     public void onVerified(int partition) {
         if (watched.containsKey(partition)) {
-            scheduleFlush();
+            respondToAllSoon();
         }
     }
 
@@ -116,9 +137,11 @@ public final class WatchFeed {
         WaitingPoll entry = new WaitingPoll(poll, Promise.promise());
         Optional.ofNullable(waiting.put(caller, entry))
                 .ifPresent(former -> former.response.tryComplete(ChangeBatch.EMPTY));
-        if (!tryRespond(entry)) {
-            Scheduler.Cancellable timeout =
-                    scheduler.schedule(poll.waitMillis(), () -> entry.response.tryComplete(ChangeBatch.EMPTY));
+        BatchBuilder present = collect(poll);
+        if (present.isUrgent) {
+            entry.response.tryComplete(present.build());
+        } else {
+            Scheduler.Cancellable timeout = scheduler.schedule(poll.waitMillis(), () -> respond(entry));
             // Otherwise the timer keeps the response and its values in memory until the timeout.
             entry.response.future().onComplete(result -> timeout.cancel());
         }
@@ -127,47 +150,57 @@ public final class WatchFeed {
 
     /** Responds without waiting for new changes, but first runs any scans that are needed. */
     private Future<ChangeBatch> pollNow(ChangePoll poll) {
-        List<Future<Void>> scans = new ArrayList<>();
-        collect(poll, scans);
-        Future<?> scanned = scans.isEmpty() ? Future.succeededFuture() : Future.join(scans);
-        return scanned.transform(any -> Future.succeededFuture(collect(poll, new ArrayList<>())));
+        return Future.join(collect(poll).scans).transform(scanned -> {
+            BatchBuilder response = collect(poll);
+            long deadline = scheduler.nowMillis() + PREFIX_SCANS_MILLIS;
+            return FutureSequence.forEach(
+                            response.prefixScans,
+                            scan -> response.isFull() || scheduler.nowMillis() > deadline
+                                    ? Future.succeededFuture()
+                                    : scan.get())
+                    .map(done -> response.build());
+        });
     }
 
-    private void scheduleFlush() {
-        if (!flushScheduled && !waiting.isEmpty()) {
-            flushScheduled = true;
-            scheduler.schedule(BATCH_DELAY_MILLIS, () -> {
-                flushScheduled = false;
-                List.copyOf(waiting.values()).forEach(this::tryRespond);
-            });
+    private void respondToAllSoon() {
+        waiting.keySet().forEach(this::respondSoon);
+    }
+
+    private void respondSoon(String caller) {
+        boolean isFirst = dueCallers.isEmpty();
+        dueCallers.add(caller);
+        if (isFirst && scheduler.nowMillis() >= nextFlushAt) {
+            scheduler.runAtEndOfTurn(this::flush);
+        } else if (isFirst) {
+            scheduler.schedule(BATCH_DELAY_MILLIS, this::flush);
         }
     }
 
-    private boolean tryRespond(WaitingPoll entry) {
-        ChangeBatch batch = collect(entry.poll, new ArrayList<>());
-        boolean hasContent =
-                !batch.partitions().isEmpty() || !batch.notLeading().isEmpty();
-        return hasContent && entry.response.tryComplete(batch);
+    private void flush() {
+        nextFlushAt = scheduler.nowMillis() + BATCH_DELAY_MILLIS;
+        List<WaitingPoll> due = dueCallers.stream().map(waiting::get).toList();
+        dueCallers.clear();
+        due.stream().filter(Objects::nonNull).forEach(this::respond);
     }
 
-    /**
-     * @param scans receives the scans that this call starts
-     */
-    private ChangeBatch collect(ChangePoll poll, List<Future<Void>> scans) {
+    private void respond(WaitingPoll entry) {
+        entry.response.tryComplete(collect(entry.poll).build());
+    }
+
+    private BatchBuilder collect(ChangePoll poll) {
         BatchBuilder response = new BatchBuilder(poll);
-        for (ChangePoll.PartitionPosition from : poll.positions()) {
+        for (PartitionPosition from : poll.positions()) {
             Optional<Leader> leader = replicas.get().flatMap(current -> current.activeLeader(from.partition()));
             if (leader.isEmpty()) {
                 response.addNotLeading(from);
             } else if (!response.isFull()) {
-                collect(from, leader.get(), response, scans);
+                collect(from, leader.get(), response);
             }
         }
-        return response.build();
+        return response;
     }
 
-    private void collect(
-            ChangePoll.PartitionPosition from, Leader leader, BatchBuilder response, List<Future<Void>> scans) {
+    private void collect(PartitionPosition from, Leader leader, BatchBuilder response) {
         int partition = from.partition();
         if (leader.leadership().isPaused() && !watched.containsKey(partition)) {
             // A paused leader's ballot may never be promised, so it must not appear in a position. The gateway will
@@ -181,16 +214,18 @@ public final class WatchFeed {
                 first -> new WatchedPartition(
                         new ChangeBuffer(limits, leader.leadership().ballot(), ++sequence)));
         entry.polledAt = scheduler.nowMillis();
-        ChangeBuffer.Lookup lookup = entry.buffer.changesSince(from.position(), response.remainingBytes());
+        ChangeBuffer.Lookup lookup =
+                entry.buffer.changesSince(from.position(), response.poll.keys(), response.remainingBytes());
         if (lookup instanceof ChangeBuffer.Lookup.Available available) {
             response.addChanges(from, available);
+        } else if (lookup instanceof ChangeBuffer.Lookup.Gap && response.poll.catchesUpOnPrefix()) {
+            response.prefixScans.add(() -> scanPrefix(from, entry, leader, response));
         } else if (lookup instanceof ChangeBuffer.Lookup.Gap gap) {
-            response.addGap(from, gap);
+            response.addGap(from, gap.to());
         } else if (lookup instanceof ChangeBuffer.Lookup.NewerLeader) {
             response.addNotLeading(from);
-        } else if (!entry.scanning && leader.leadership().isVerified()) {
-            // A new leader's stored rows are known to be the chosen ones only after verification.
-            scans.add(scan(partition, entry, leader, from.position().ballot()));
+        } else if (!entry.scanning && canScan(partition, entry, leader)) {
+            response.scans.add(scan(partition, entry, leader, from.position().ballot()));
         }
     }
 
@@ -198,22 +233,54 @@ public final class WatchFeed {
     private Future<Void> scan(int partition, WatchedPartition entry, Leader leader, Ballot since) {
         entry.scanning = true;
         long startSequence = entry.buffer.position().sequence();
-        return new MissedChangeScan(
-                        replicas.get().orElseThrow(), partition, leader.leadership(), leader.cache(), since, limits)
-                .run()
+        return findRows(partition, leader, Bytes.EMPTY, since)
                 .onComplete(result -> {
                     entry.scanning = false;
-                    boolean stillLeading = watched.get(partition) == entry
-                            && leader.leadership().isVerified();
-                    if (result.succeeded() && stillLeading) {
+                    if (result.succeeded() && canScan(partition, entry, leader)) {
                         result.result()
                                 .ifPresentOrElse(
                                         found -> entry.buffer.addScanned(since, startSequence, found),
                                         () -> entry.buffer.markGap(since));
                     }
-                    scheduleFlush();
+                    respondToAllSoon();
                 })
                 .mapEmpty();
+    }
+
+    /** A new leader's stored rows are known to be the chosen ones only after verification. */
+    private boolean canScan(int partition, WatchedPartition entry, Leader leader) {
+        return watched.get(partition) == entry && leader.leadership().isVerified();
+    }
+
+    /** Replaces a gap with the rows under the polled prefix. After a failure, the response omits the partition. */
+    private Future<Void> scanPrefix(
+            PartitionPosition from, WatchedPartition entry, Leader leader, BatchBuilder response) {
+        int partition = from.partition();
+        if (replicas.get().isEmpty() || !canScan(partition, entry, leader)) {
+            return Future.succeededFuture();
+        }
+        PrefixSet keys = response.poll.keys();
+        Bytes prefix = keys.prefixes().get(0);
+        Ballot since = from.position().ballot();
+        PrefixScan scan = entry.lastPrefixScan
+                .filter(last -> last.prefix.equals(prefix) && last.since.equals(since))
+                .orElseGet(() -> new PrefixScan(
+                        prefix, since, entry.buffer.position(), findRows(partition, leader, prefix, since)));
+        entry.lastPrefixScan = Optional.of(scan);
+        return scan.rows.transform(rows -> {
+            if (rows.failed() || !canScan(partition, entry, leader) || !entry.buffer.reaches(scan.start)) {
+                entry.lastPrefixScan = Optional.empty();
+            } else if (rows.result().isEmpty()) {
+                response.addGap(from, entry.buffer.position());
+            } else {
+                response.addChanges(from, entry.buffer.update(rows.result().get(), scan.start, keys));
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private Future<Optional<List<Change>>> findRows(int partition, Leader leader, Bytes prefix, Ballot since) {
+        return new MissedChangeScan(replicas.get().orElseThrow(), partition, leader, prefix, since, limits).run();
     }
 
     public int watchedPartitions() {
@@ -227,7 +294,11 @@ public final class WatchFeed {
         private final ChangePoll poll;
         private final List<PartitionChanges> partitions = new ArrayList<>();
         private final List<Integer> notLeading = new ArrayList<>();
+        private final List<Future<Void>> scans = new ArrayList<>();
+        private final List<Supplier<Future<Void>>> prefixScans = new ArrayList<>();
         private int bytes;
+        /** Whether the response has more to say than that other keys have changed. */
+        private boolean isUrgent;
 
         BatchBuilder(ChangePoll poll) {
             this.poll = poll;
@@ -242,21 +313,25 @@ public final class WatchFeed {
         }
 
         /** A long poll omits partitions whose position has not advanced. */
-        void addChanges(ChangePoll.PartitionPosition from, ChangeBuffer.Lookup.Available available) {
+        void addChanges(PartitionPosition from, ChangeBuffer.Lookup.Available available) {
             if (!poll.isLongPoll() || !available.to().equals(from.position())) {
                 List<Change> changes = poll.includeValues()
                         ? available.changes()
                         : available.changes().stream().map(Change::withoutValue).toList();
                 changes.forEach(change -> bytes += change.estimatedBytes());
+                isUrgent |= !changes.isEmpty()
+                        || available.to().ballot().isAbove(from.position().ballot());
                 partitions.add(new PartitionChanges(from.partition(), from.position(), available.to(), false, changes));
             }
         }
 
-        void addGap(ChangePoll.PartitionPosition from, ChangeBuffer.Lookup.Gap gap) {
-            partitions.add(new PartitionChanges(from.partition(), from.position(), gap.to(), true, List.of()));
+        void addGap(PartitionPosition from, WatchPosition to) {
+            isUrgent = true;
+            partitions.add(new PartitionChanges(from.partition(), from.position(), to, true, List.of()));
         }
 
-        void addNotLeading(ChangePoll.PartitionPosition from) {
+        void addNotLeading(PartitionPosition from) {
+            isUrgent = true;
             notLeading.add(from.partition());
         }
 

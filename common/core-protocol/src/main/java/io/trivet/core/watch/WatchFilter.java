@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * Selects the changes for a watcher by key prefix, with or without their values.
  *
- * @param timelyExpiry whether the leaders must delete these keys as soon as they expire
+ * @param isStream false if the watcher reads its keys itself at an expiry and after a gap
  */
-public record WatchFilter(Bytes prefix, boolean includeValues, boolean timelyExpiry) {
+public record WatchFilter(Bytes prefix, boolean includeValues, boolean isStream) {
     /** The only internal keys that gateways can watch. Gateways hide them from clients. */
     public static final Bytes GATEWAY_RECORDS =
             Bytes.of(new byte[] {SitePlan.RESERVED.array()[0], '/'});

@@ -24,7 +24,7 @@ public final class WatchHub {
     private static final long CHECKPOINT_INTERVAL_MILLIS = 1_000;
     /**
      * A watcher without changes gets a new event id after this many changes in one partition. An older id misses
-     * nothing, but leads to a reset once the leader's buffer has dropped the changes that follow it.
+     * nothing, but costs a scan once the leader's buffer has dropped the changes that follow it.
      */
     private static final int MAX_CHANGES_AFTER_ID = 16;
 
@@ -38,7 +38,7 @@ public final class WatchHub {
     private final Map<WatchFilter, Set<WatchSession>> sessions = new LinkedHashMap<>();
     private final List<CoverageWait> coverageWaits = new ArrayList<>();
     /** The number of changes in each partition since all watchers got an event id. */
-    private final Map<Integer, Integer> changesAfterId = new HashMap<>();
+    private final Map<Integer, Long> changesAfterId = new HashMap<>();
 
     private volatile int watcherCount;
     private boolean running;
@@ -59,7 +59,7 @@ public final class WatchHub {
         this.source = source;
         this.scheduler = scheduler;
         this.settings = settings;
-        this.poller = new ChangePoller(source, this::onChanges);
+        this.poller = new ChangePoller(source, scheduler, this::onChanges, this::completeCoverageWaits);
         this.catchUp = new WatchCatchUp(source, poller, scheduler);
     }
 
@@ -79,9 +79,10 @@ public final class WatchHub {
         WatchSession session = new WatchSession(filter, listener, usable, since.isPresent() && usable.isEmpty());
         sessions.computeIfAbsent(filter, first -> new LinkedHashSet<>()).add(session);
         watcherCount++;
-        hasNewPrefix |= filter.timelyExpiry() && !poller.prefixes().matches(filter.prefix());
+        hasNewPrefix |= filter.isStream() && !poller.prefixes().matches(filter.prefix());
         updateIncludeValues();
         start(map.get());
+        poller.addKeys(filter.prefix());
         return Optional.of(new SessionSubscription(session, map.get()));
     }
 
@@ -152,7 +153,7 @@ public final class WatchHub {
         checkForRecovery();
         updatePrefixes();
         poller.refresh();
-        catchUp.onTick(allSessions());
+        catchUp.onTick(coveredSessions());
         completeCoverageWaits();
         announceReady();
         if (scheduler.nowMillis() >= nextCheckpointAt) {
@@ -183,6 +184,7 @@ public final class WatchHub {
         if (scheduler.nowMillis() >= nextPrefixRenewalAt) {
             nextPrefixRenewalAt = scheduler.nowMillis() + PREFIX_RENEWAL_MILLIS;
             poller.sendPrefixes(watchedPrefixes());
+            poller.setKeys(sessions.keySet().stream().map(WatchFilter::prefix));
         } else if (hasNewPrefix) {
             poller.sendPrefixes(poller.prefixes().plus(watchedPrefixes()));
         }
@@ -191,7 +193,7 @@ public final class WatchHub {
 
     private PrefixSet watchedPrefixes() {
         return new PrefixSet(sessions.keySet().stream()
-                .filter(WatchFilter::timelyExpiry)
+                .filter(WatchFilter::isStream)
                 .map(WatchFilter::prefix)
                 .toList());
     }
@@ -204,25 +206,38 @@ public final class WatchHub {
         return sessions.values().stream().flatMap(Set::stream).toList();
     }
 
-    private void onChanges(PartitionChanges changes) {
-        hasGap |= changes.hasGap();
-        int count = changesAfterId.merge(changes.partition(), changes.changes().size(), Integer::sum);
-        allNeedId |= changes.hasGap() || count >= MAX_CHANGES_AFTER_ID || hasNewBallot(changes);
-        for (Map.Entry<WatchFilter, Set<WatchSession>> group : List.copyOf(sessions.entrySet())) {
-            WatchEvent.Changed event = new WatchEvent.Changed(group.getKey().apply(changes.changes()), changes);
-            List.copyOf(group.getValue()).forEach(session -> session.onLiveChanges(changes, event));
-        }
-        completeCoverageWaits();
+    private List<WatchSession> coveredSessions() {
+        return allSessions().stream()
+                .filter(session -> poller.covers(session.filter()))
+                .toList();
     }
 
-    /** An event id with an older ballot costs the leader a scan. */
-    private static boolean hasNewBallot(PartitionChanges changes) {
-        return !changes.from().equals(WatchPosition.NONE)
-                && changes.to().ballot().isAbove(changes.from().ballot());
+    private void onChanges(PartitionChanges changes) {
+        hasGap |= changes.hasGap();
+        if (changes.from().equals(WatchPosition.NONE)) {
+            completeCoverageWaits();
+            return;
+        }
+        long added = changes.to().sequence() - changes.from().sequence();
+        long count = changesAfterId.merge(changes.partition(), added, Long::sum);
+        // An event id with an older ballot costs the leader a scan.
+        boolean hasNewBallot = changes.to().ballot().isAbove(changes.from().ballot());
+        allNeedId |= changes.hasGap() || count >= MAX_CHANGES_AFTER_ID || hasNewBallot;
+        if (changes.hasGap() || !changes.changes().isEmpty()) {
+            List.copyOf(sessions.entrySet()).forEach(group -> deliver(changes, group.getKey(), group.getValue()));
+        }
+    }
+
+    private void deliver(PartitionChanges changes, WatchFilter filter, Set<WatchSession> group) {
+        WatchEvent.Changed event = new WatchEvent.Changed(filter.apply(changes.changes()), changes);
+        if ((changes.hasGap() || !event.changes().isEmpty()) && poller.covers(filter)) {
+            List.copyOf(group).forEach(session -> session.onLiveChanges(changes, event));
+        }
     }
 
     private void completeCoverageWaits() {
         List<CoverageWait> covered = coverageWaits.stream()
+                .filter(wait -> poller.covers(wait.session.filter()))
                 .filter(wait -> poller.position(wait.partition).isPresent() && !wait.session.isBehind(wait.partition))
                 .toList();
         coverageWaits.removeAll(covered);
@@ -238,13 +253,14 @@ public final class WatchHub {
         if (!hasAllPositions()) {
             return;
         }
+        List<WatchSession> covered = coveredSessions();
         List<WatchSession> due =
-                allSessions().stream().filter(WatchSession::canBeReady).toList();
+                covered.stream().filter(WatchSession::canBeReady).toList();
         if (!due.isEmpty()) {
             String id = currentEventId();
             due.forEach(session -> session.markReady(id));
         }
-        allSessions().stream().filter(session -> !session.isReady()).forEach(WatchSession::onTickWhileNotReady);
+        covered.stream().filter(session -> !session.isLive()).forEach(WatchSession::onTickWhileNotLive);
     }
 
     /** Sends the live position to the watchers that need it: as a checkpoint, or as a reset after a gap. */
@@ -256,21 +272,20 @@ public final class WatchHub {
             sendToAll(new WatchEvent.Gap());
         }
         List<WatchSession> due = allSessions().stream()
-                .filter(session -> session.isReady() && (allNeedId || session.hasChangesAfterId()))
+                .filter(session -> session.isLive() && (allNeedId || session.needsId()))
                 .toList();
         if (!hasAllPositions() || !allNeedId && due.isEmpty()) {
             return;
         }
         String id = currentEventId();
-        WatchEvent event = hasGap ? new WatchEvent.Reset(id) : new WatchEvent.Checkpoint(id);
+        WatchEvent.Reset reset = new WatchEvent.Reset(id);
+        WatchEvent.Checkpoint checkpoint = new WatchEvent.Checkpoint(id);
         if (allNeedId) {
             changesAfterId.clear();
         }
         allNeedId = false;
         hasGap = false;
-        if (event instanceof WatchEvent.Reset || !id.isEmpty()) {
-            due.forEach(session -> session.sendId(event));
-        }
+        due.forEach(session -> session.sendResetOrCheckpoint(reset, checkpoint));
     }
 
     private String currentEventId() {

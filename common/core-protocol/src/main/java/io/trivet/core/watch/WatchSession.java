@@ -2,6 +2,7 @@ package io.trivet.core.watch;
 
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,14 +16,14 @@ import java.util.TreeMap;
  * stream and becomes <em>ready</em>.
  *
  * <p>Before that it has no newer cursor to resume from, so it must not be disconnected for reading slowly. Changes that
- * it cannot take are dropped and fetched again later.
+ * it cannot take are dropped and fetched again later. A ready watcher catches up again after a gap in the live stream.
  */
 final class WatchSession {
     /**
-     * A watcher that is not ready after a minute gets a reset, because it may never catch up. At 1 MiB/s, reading the
+     * A watcher that is not live after a minute gets a reset, because it may never catch up. At 1 MiB/s, reading the
      * buffers of 128 partitions takes half that time. The limit counts ticks, so a frozen node does not use it up.
      */
-    private static final long MAX_TICKS_UNTIL_READY = 60_000 / ChangePoller.REFRESH_INTERVAL_MILLIS;
+    private static final long MAX_TICKS_UNTIL_LIVE = 60_000 / ChangePoller.REFRESH_INTERVAL_MILLIS;
 
     private final WatchFilter filter;
     private final WatchListener listener;
@@ -57,8 +58,9 @@ final class WatchSession {
         return behind.containsKey(partition);
     }
 
-    boolean isReady() {
-        return ready;
+    /** Whether the position of the live stream is a valid event id for this watcher. */
+    boolean isLive() {
+        return ready && behind.isEmpty();
     }
 
     boolean isClosed() {
@@ -80,21 +82,28 @@ final class WatchSession {
         }
     }
 
-    /** Sends an event that has an id. */
-    void sendId(WatchEvent event) {
+    void sendResetOrCheckpoint(WatchEvent.Reset reset, WatchEvent.Checkpoint checkpoint) {
+        ticks = 0;
+        if (resetRequired || !checkpoint.id().isEmpty()) {
+            sendId(resetRequired ? reset : checkpoint);
+        }
+    }
+
+    private void sendId(WatchEvent event) {
+        resetRequired = false;
         hasChangesAfterId = false;
         send(event);
     }
 
-    /** Whether the watcher would get some changes again if it resumed from its last event id. */
-    boolean hasChangesAfterId() {
-        return hasChangesAfterId;
+    /** Whether the watcher needs a reset, or would get some changes again if it resumed from its last event id. */
+    boolean needsId() {
+        return resetRequired || hasChangesAfterId;
     }
 
     /** Handles changes from the live stream. If the watcher is behind or cannot take them, it catches up later. */
     void onLiveChanges(PartitionChanges changes, WatchEvent.Changed event) {
         int partition = changes.partition();
-        WatchPosition known = ahead.getOrDefault(partition, changes.from());
+        WatchPosition known = Collections.max(List.of(changes.from(), ahead.getOrDefault(partition, changes.from())));
         if (!isBehind(partition) && isNew(changes) && !event.changes().isEmpty()) {
             if (ready || !muted && isWritable()) {
                 send(event);
@@ -102,8 +111,13 @@ final class WatchSession {
                 markBehind(partition, known);
             }
         }
-        if (changes.hasGap()) {
+        if (changes.hasGap()
+                && (mustList() || !filter.isStream() || filter.prefix().isEmpty())) {
             requireReset();
+        } else if (changes.hasGap()) {
+            // Other keys may have caused the gap. The watcher's own poll makes the leader scan only its prefix.
+            behind.putIfAbsent(partition, known);
+            hasChangesAfterId = true;
         }
     }
 
@@ -189,7 +203,7 @@ final class WatchSession {
 
     /** Whether the watcher must list its keys once it is ready. If so, earlier changes can be skipped. */
     private boolean mustList() {
-        return resetRequired || !resumes;
+        return resetRequired || !resumes && !ready;
     }
 
     /** The watcher must be writable. Otherwise it could be disconnected before it reads its event id. */
@@ -197,9 +211,9 @@ final class WatchSession {
         return !ready && behind.isEmpty() && isWritable();
     }
 
-    void onTickWhileNotReady() {
+    void onTickWhileNotLive() {
         ticks++;
-        if (ticks == MAX_TICKS_UNTIL_READY) {
+        if (ticks == MAX_TICKS_UNTIL_LIVE) {
             requireReset();
         }
         // Otherwise a fast live stream could keep the watcher from ever being writable, and thus ready.
@@ -207,10 +221,12 @@ final class WatchSession {
     }
 
     void markReady(String id) {
+        boolean resumed = !mustList();
         ready = true;
+        ticks = 0;
         if (resetRequired) {
             send(new WatchEvent.Reset(id));
         }
-        sendId(new WatchEvent.Ready(!mustList(), id));
+        sendId(new WatchEvent.Ready(resumed, id));
     }
 }

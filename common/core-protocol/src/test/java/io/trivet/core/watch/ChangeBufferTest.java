@@ -33,11 +33,11 @@ class ChangeBufferTest {
     }
 
     private void add(long sequence, String key) {
-        buffer.add(sequence, change(key, OWN, sequence));
+        buffer.add(change(key, OWN, sequence));
     }
 
     private Lookup since(WatchPosition position) {
-        return buffer.changesSince(position, PLENTY);
+        return buffer.changesSince(position, PrefixSet.ALL, PLENTY);
     }
 
     private void assertChanges(WatchPosition since, WatchPosition to, String... keys) {
@@ -132,10 +132,18 @@ class ChangeBufferTest {
     }
 
     @Test
+    void changesSinceTheStartOfAScanReplaceItsRows() {
+        add(11, "a");
+        List<Change> scanned = List.of(change("a", EARLIER, 1), change("b", EARLIER, 1));
+        Lookup.Available updated = buffer.update(scanned, at(10), PrefixSet.ALL);
+        assertEquals(List.of(change("a", OWN, 11), change("b", EARLIER, 1)), updated.changes());
+    }
+
+    @Test
     void survivesABallotRenewal() {
         add(11, "a");
         buffer.onBallotRenewed(NEXT);
-        buffer.add(12, change("b", NEXT, 1));
+        buffer.add(change("b", NEXT, 1));
         assertChanges(at(10), new WatchPosition(NEXT, 12), "a", "b");
         assertChanges(new WatchPosition(NEXT, 11), new WatchPosition(NEXT, 12), "b");
     }
@@ -149,7 +157,8 @@ class ChangeBufferTest {
     void limitsTheResponseSize() {
         add(11, "a");
         add(12, "b");
-        Lookup.Available first = assertInstanceOf(Lookup.Available.class, buffer.changesSince(at(10), 1));
+        Lookup.Available first =
+                assertInstanceOf(Lookup.Available.class, buffer.changesSince(at(10), PrefixSet.ALL, 1));
         assertEquals(1, first.changes().size());
         assertChanges(first.to(), at(12), "b");
     }
@@ -158,9 +167,9 @@ class ChangeBufferTest {
     void evictsBySize() {
         ChangeBuffer small = new ChangeBuffer(new WatchFeed.Limits(100, 200, 0), OWN, 10);
         for (int sequence = 11; sequence < 50; sequence++) {
-            small.add(sequence, change("key" + sequence, OWN, sequence));
+            small.add(change("key" + sequence, OWN, sequence));
         }
-        assertInstanceOf(Lookup.NeedsScan.class, small.changesSince(at(10), PLENTY));
-        assertInstanceOf(Lookup.Available.class, small.changesSince(at(48), PLENTY));
+        assertInstanceOf(Lookup.NeedsScan.class, small.changesSince(at(10), PrefixSet.ALL, PLENTY));
+        assertInstanceOf(Lookup.Available.class, small.changesSince(at(48), PrefixSet.ALL, PLENTY));
     }
 }

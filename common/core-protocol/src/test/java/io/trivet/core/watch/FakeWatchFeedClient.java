@@ -32,6 +32,7 @@ final class FakeWatchFeedClient implements WatchFeedClient {
 
     ClusterMap map = firstMap();
     Ballot ballot = Ballot.of(1, 1, 1);
+    PrefixSet polledKeys = PrefixSet.EMPTY;
     int withoutLeader = NO_PARTITION;
     /** Catch-up polls return nothing for this partition. */
     int unverified = NO_PARTITION;
@@ -90,6 +91,7 @@ final class FakeWatchFeedClient implements WatchFeedClient {
             catchUpPollSizes.add(poll.positions().size());
         }
         if (address.equals("lane")) {
+            polledKeys = poll.keys();
             waiting.add(pending);
             scheduler.schedule(1, this::respond);
         }
@@ -99,7 +101,7 @@ final class FakeWatchFeedClient implements WatchFeedClient {
     private void respond() {
         for (PendingPoll pending : List.copyOf(waiting)) {
             List<PartitionChanges> partitions = partitions(pending.poll);
-            if (!pending.poll.isLongPoll() || !partitions.isEmpty()) {
+            if (pending.poll.waitMillis() <= 1 || !partitions.isEmpty()) {
                 waiting.remove(pending);
                 pending.response.tryComplete(new ChangeBatch(partitions, List.of()));
             }

@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +96,51 @@ class WatchHubTest {
         lane.change(1, "other");
         scheduler.advance(1_000);
         assertEquals(2, client.checkpoints.size());
+    }
+
+    @Test
+    void pollsNameManyPrefixesInShortFormAndDropThemAfterUse() {
+        List<WatchHub.Subscription> all = IntStream.range(1_000, 2_000)
+                .mapToObj(i -> new WatchFilter(Bytes.utf8("own/" + i), false))
+                .map(filter -> hub.watch(filter, Optional.empty(), event -> {}).orElseThrow())
+                .toList();
+        scheduler.advance(100);
+        assertTrue(lane.polledKeys.prefixes().size() < 400);
+        assertFalse(lane.polledKeys.matches(Bytes.utf8("other")));
+        assertTrue(lane.polledKeys.matches(Bytes.utf8("own/1999")));
+        all.forEach(WatchHub.Subscription::cancel);
+        scheduler.advance(5_000);
+        assertEquals(PrefixSet.EMPTY, lane.polledKeys);
+    }
+
+    @Test
+    void anUnresponsiveLaneDelaysOnlyTheFirstNewPrefix() {
+        lane.frozen = 0;
+        watching(new WatchFilter(Bytes.utf8("a"), false));
+        watching(new WatchFilter(Bytes.utf8("b"), false));
+        scheduler.advance(100);
+        SlowWatchListener client = new SlowWatchListener();
+        hub.watch(new WatchFilter(Bytes.utf8("c"), false), Optional.empty(), client);
+        lane.change(1, "c");
+        assertEquals(List.of("c"), client.events);
+    }
+
+    @Test
+    void aNewPrefixIsCoveredAfterTheLanesHaveAnsweredAndGetsNoEarlierChange() {
+        watching(new WatchFilter(Bytes.utf8("other"), false));
+        SlowWatchListener client = new SlowWatchListener();
+        Bytes key = Bytes.utf8("own");
+        Future<Void> covered = hub.watch(new WatchFilter(key, false, false), Optional.empty(), client)
+                .orElseThrow()
+                .whenCovered(key);
+        lane.change(0, "own/early");
+        assertFalse(covered.isComplete());
+        scheduler.advance(10);
+        assertTrue(covered.isComplete());
+        lane.change(0, "own/late");
+        assertEquals(
+                List.of("own/late"),
+                client.events.stream().filter(text -> text.startsWith("own")).toList());
     }
 
     @Test

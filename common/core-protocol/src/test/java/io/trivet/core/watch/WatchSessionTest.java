@@ -140,7 +140,7 @@ class WatchSessionTest {
     @Test
     void aSlowWatcherWithAPendingResetIsMutedUntilReady() {
         session.requireReset();
-        session.onTickWhileNotReady();
+        session.onTickWhileNotLive();
         deliverLive(changes(at(OLD, 7), at(OLD, 9), "b"));
         session.markReady("id");
         deliverLive(changes(at(OLD, 9), at(OLD, 10), "c"));

@@ -3,7 +3,9 @@ package io.trivet.core.consensus.replica;
 import static io.trivet.core.consensus.replica.ThreeReplicas.P;
 import static io.trivet.core.consensus.replica.ThreeReplicas.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -15,19 +17,21 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.core.watch.WatchPosition;
 import io.vertx.core.Future;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the watch feed of a real leader. */
 class WatchFeedTest {
     private final ThreeReplicas cluster = new ThreeReplicas();
-    private final WatchFeed feed = new WatchFeed(cluster.scheduler, WatchFeed.Limits.DEFAULTS);
+    private final WatchFeed feed = new WatchFeed(cluster.scheduler, new WatchFeed.Limits(20, 1 << 20, 100));
     private long id;
 
     @BeforeEach
@@ -50,8 +54,14 @@ class WatchFeedTest {
         feed.onChosen(P, Bytes.utf8(key), row);
     }
 
+    private static ChangePoll poll(WatchPosition from, String prefix, long waitMillis) {
+        PrefixSet keys = new PrefixSet(List.of(Bytes.utf8(prefix)));
+        return new ChangePoll(
+                List.of(new ChangePoll.PartitionPosition(P, from)), true, waitMillis, Optional.empty(), keys);
+    }
+
     private ChangeBatch.PartitionChanges since(WatchPosition position) {
-        ChangePoll poll = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, position)), false, 0);
+        ChangePoll poll = poll(position, "", 0);
         return feed.poll("gateway", poll).result().partitions().get(0);
     }
 
@@ -64,7 +74,7 @@ class WatchFeedTest {
                 .orElseThrow()
                 .leadership()
                 .reconfigure(PartitionConfig.of(2, WorkerSet.of(1, 2, 3)));
-        ChangePoll first = new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, WatchPosition.NONE)), false, 0);
+        ChangePoll first = poll(WatchPosition.NONE, "", 0);
         ChangeBatch received = feed.poll("gateway", first).result();
         assertEquals(List.of(), received.partitions());
         assertEquals(List.of(P), received.notLeading());
@@ -83,12 +93,56 @@ class WatchFeedTest {
         put("a");
         ChangeBatch.PartitionChanges received = since(before);
         assertEquals(List.of("a"), keys(received));
-        cluster.scheduler.advance(60_001);
+        cluster.scheduler.advance(600_001);
         put("b");
         put("c");
         assertEquals(
                 List.of("a", "b", "c"),
                 keys(since(received.to())).stream().sorted().toList());
+    }
+
+    @Test
+    void aWatcherThatWasAwayForMinutesGetsOnlyTheChanges() {
+        put("a");
+        WatchPosition before = since(WatchPosition.NONE).to();
+        cluster.scheduler.advance(180_000);
+        put("b");
+        assertEquals(List.of("b"), keys(since(before)));
+    }
+
+    @Test
+    void onlyAPolledKeyEndsTheWaitAndDoesSoAtOnce() {
+        Future<ChangeBatch> response =
+                feed.poll("gateway", poll(since(WatchPosition.NONE).to(), "own", 5_000));
+        put("other");
+        cluster.scheduler.advance(100);
+        assertFalse(response.isComplete());
+        put("own");
+        cluster.scheduler.advance(0);
+        assertEquals(List.of("own"), keys(response.result().partitions().get(0)));
+    }
+
+    @Test
+    void otherKeysAdvanceThePositionBeforeTheBufferDropsIt() {
+        Future<ChangeBatch> response =
+                feed.poll("gateway", poll(since(WatchPosition.NONE).to(), "own", 5_000));
+        IntStream.range(0, 10).forEach(i -> put("other" + i));
+        assertEquals(List.of(), keys(response.result().partitions().get(0)));
+    }
+
+    @Test
+    void aPrefixOfSeveralPagesHasNoGapAfterOtherKeysHaveFilledTheBuffer() {
+        WatchPosition before = since(WatchPosition.NONE).to();
+        List<String> own = IntStream.range(10, 25).mapToObj(i -> "own" + i).toList();
+        own.forEach(this::put);
+        IntStream.range(0, 30).forEach(i -> put((i % 2 == 0 ? "a" : "z") + i));
+        assertTrue(since(before).hasGap());
+        assertEquals(
+                own,
+                keys(feed.poll("gateway", poll(before, "own", 0))
+                        .result()
+                        .partitions()
+                        .get(0)));
     }
 
     /** A gateway may poll every few milliseconds, so responses that stay in memory add up. */
@@ -101,8 +155,7 @@ class WatchFeedTest {
 
     private ChangeBatch answerLongPoll() {
         WatchPosition before = since(WatchPosition.NONE).to();
-        Future<ChangeBatch> response =
-                feed.poll("gateway", new ChangePoll(List.of(new ChangePoll.PartitionPosition(P, before)), true, 5_000));
+        Future<ChangeBatch> response = feed.poll("gateway", poll(before, "", 5_000));
         put("a");
         cluster.scheduler.advance(10);
         assertEquals(List.of("a"), keys(response.result().partitions().get(0)));
