@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Mirrors all keys by following the documented watch protocol. It lists the keys after a reset, applies changes, and
+ * Mirrors a prefix by following the documented watch protocol. It lists the keys after a reset, applies changes, and
  * resumes at any gateway with its last event id.
  *
  * <p>Each change must have been chosen, and must not be older than the previous one. In the end, the mirror must equal
@@ -36,6 +36,7 @@ final class SimWatchClient {
     private Optional<Listing> listing = Optional.empty();
     private Optional<WatchHub.Subscription> subscription = Optional.empty();
     private Optional<SimWatchHub> hub = Optional.empty();
+    private Bytes prefix = Bytes.EMPTY;
     private int connection;
     private int gateway;
     private boolean stopped;
@@ -54,8 +55,17 @@ final class SimWatchClient {
     }
 
     void start() {
+        choosePrefix();
         connect();
         maybeReconnect();
+    }
+
+    private void choosePrefix() {
+        prefix = random.oneIn(3)
+                ? Bytes.EMPTY
+                : cluster.key(random.below(cluster.profile().shape().keys()));
+        resumeId = Optional.empty();
+        localEtags.clear();
     }
 
     void stop() {
@@ -76,6 +86,9 @@ final class SimWatchClient {
         if (lost || random.oneIn(cluster.isHealed() ? 40 : 6)) {
             subscription.ifPresent(WatchHub.Subscription::cancel);
             gateway = random.below(cluster.gateways().size());
+            if (!cluster.isHealed() && random.oneIn(4)) {
+                choosePrefix();
+            }
             connect();
         }
     }
@@ -99,9 +112,9 @@ final class SimWatchClient {
         hub = Optional.of(node().hub());
         Optional<WatchCursor> since = resumeId.map(this::parseCursor);
         cluster.trace()
-                .add(() -> this + " watches at " + node()
+                .add(() -> this + " watches " + prefix + " at " + node()
                         + (since.isPresent() ? " " + since.get().positions() : ""));
-        subscription = node().hub().hub().watch(new WatchFilter(Bytes.EMPTY, random.oneIn(2)), since, event -> {
+        subscription = node().hub().hub().watch(new WatchFilter(prefix, random.oneIn(2)), since, event -> {
             if (thisConnection == connection) {
                 onEvent(event);
             }
@@ -164,7 +177,8 @@ final class SimWatchClient {
     }
 
     private void apply(Bytes key, Optional<RowStamp> state) {
-        state.ifPresentOrElse(etag -> localEtags.put(key, etag), () -> localEtags.remove(key));
+        state.filter(etag -> key.startsWith(prefix))
+                .ifPresentOrElse(etag -> localEtags.put(key, etag), () -> localEtags.remove(key));
     }
 
     private void list() {
@@ -222,7 +236,7 @@ final class SimWatchClient {
             int partition = node().map().orElseThrow().partitionOf(key.array());
             cluster.invariants()
                     .newestChosenRow(partition, key)
-                    .filter(row -> !row.isTombstone())
+                    .filter(row -> !row.isTombstone() && key.startsWith(prefix))
                     .ifPresent(row -> etags.put(key, row.state().etag()));
         }
         return etags;

@@ -3,12 +3,15 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
+import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs the real {@link WatchHub} of a gateway on the simulated network. */
@@ -20,6 +23,7 @@ final class SimWatchHub implements WatchFeedClient {
     private final SimScheduler time;
     private final WatchHub hub;
     private final String pollerId;
+    private final Map<String, Long> rejectedUntil = new HashMap<>();
 
     SimWatchHub(SimCluster cluster, SimGateway gateway) {
         this.cluster = cluster;
@@ -27,6 +31,11 @@ final class SimWatchHub implements WatchFeedClient {
         this.time = gateway.time();
         this.pollerId = gateway + "." + time.nowMillis();
         this.hub = new WatchHub(this, time, LIMITS);
+    }
+
+    /** New polls to the partition's leader fail for this time. An earlier poll may still get its response. */
+    void rejectPolls(int partition, long millis) {
+        rejectedUntil.put(leaderAddress(partition).orElseThrow(), time.nowMillis() + millis);
     }
 
     WatchHub hub() {
@@ -46,7 +55,14 @@ final class SimWatchHub implements WatchFeedClient {
     }
 
     @Override
-    public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
+    public Future<ChangeBatch> poll(String address, ChangePoll wanted, long limitMillis) {
+        if (time.nowMillis() < rejectedUntil.getOrDefault(address, Long.MIN_VALUE)) {
+            return Future.failedFuture("the poll was rejected");
+        }
+        // Until an upgrade is finalized, the lanes get no filter.
+        boolean canFilter =
+                cluster.time().now() >= cluster.watchWorkload().orElseThrow().filtersFromMillis();
+        ChangePoll poll = canFilter ? wanted : wanted.withKeys(PrefixSet.ALL);
         Promise<ChangeBatch> answer = Promise.promise();
         int worker = Integer.parseInt(address.substring(0, address.indexOf('.')));
         int lane = Integer.parseInt(address.substring(address.indexOf('.') + 1));

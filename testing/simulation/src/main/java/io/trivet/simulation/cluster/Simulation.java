@@ -156,7 +156,11 @@ public final class Simulation {
         WatchedExpiryCheck check = new WatchedExpiryCheck(cluster, random.fork());
         check.start();
         cluster.runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);
-        return cluster.invariants().violation().or(check::violation);
+        return cluster.invariants().violation().or(check::violation).or(this::checkQuietPrefixes);
+    }
+
+    private Optional<String> checkQuietPrefixes() {
+        return new QuietPrefixCheck(cluster, random.fork()).run();
     }
 
     /** Only the scrub finds some damage, and it rests for seconds between two pages. */

@@ -47,7 +47,7 @@ final class WatchedExpiryCheck {
         }
         cluster.time().schedule(WATCH_AT, () -> watch("lease/"));
         if (random.oneIn(2)) {
-            cluster.time().schedule(WATCH_AT + 1_200, this::replaceLeaders);
+            cluster.time().schedule(WATCH_AT + 1_200, () -> replaceLeaders(cluster, random));
         }
     }
 
@@ -87,13 +87,14 @@ final class WatchedExpiryCheck {
     }
 
     /** Simulated workers need a request to elect a leader. */
-    private void replaceLeaders() {
+    static void replaceLeaders(SimCluster cluster, SeededRandom random) {
         cluster.workers().stream()
                 .flatMap(worker -> worker.process().stream())
                 .flatMap(process -> process.lanes().stream())
                 .forEach(lane -> lane.replicas().ifPresent(replicas -> replicas.resign("the check needs a failover")));
         for (int i = 0; i < 2 * KEYS; i++) {
-            submit(Bytes.utf8("absent/" + i), new Operation.Action.Get());
+            cluster.pickGateway(random)
+                    .submit(GatewayRequest.of(Bytes.utf8("absent/" + i), new Operation.Action.Get()));
         }
     }
 

@@ -31,9 +31,45 @@ final class WatchMutants {
             Mutant.of(
                     "a new leader scans before it is verified",
                     10_000,
-                    in("WatchFeed")
-                            .replace("scanning && leader.leadership().isVerified()", "scanning")
-                            .remove("&& leader.leadership().isVerified()")),
+                    in("WatchFeed").remove("&& leader.leadership().isVerified()")),
+            Mutant.of(
+                    "a response without a new prefix counts",
+                    2_000,
+                    in("ChangePoller").remove("&& !lacksKeys")),
+            Mutant.of(
+                    "a watcher joins the live stream before its prefix is polled",
+                    2_000,
+                    in("WatchHub").remove(".filter(session -> poller.covers(session.filter()))")),
+            Mutant.of(
+                    "a watched change does not end the wait",
+                    2_000,
+                    in("WatchFeed").replace("open.poll.keys().matches(key)", "false")),
+            Mutant.of(
+                    "a gap in the live stream resets every watcher",
+                    2_000,
+                    in("WatchSession").replace("!filter.isStream()", "true")),
+            Mutant.of(
+                    "a watcher does not catch up after a gap",
+                    2_000,
+                    in("WatchSession").remove("behind.putIfAbsent(partition, known);")),
+            Mutant.of(
+                    "a watcher gets an id while it catches up",
+                    2_000,
+                    in("WatchSession").replace("return ready && behind.isEmpty();", "return ready;")),
+            Mutant.of(
+                    "other keys count towards the limit of a scan",
+                    2_000,
+                    in("MissedChangeScan").remove("key.startsWith(prefix) &&")),
+            Mutant.of("a scan serves another prefix", 2_000, in("WatchFeed").remove("last.prefix.equals(prefix) &&")),
+            Mutant.of("a scan serves an older ballot", 10_000, in("WatchFeed").remove("&& last.since.equals(since)")),
+            Mutant.of(
+                    "a scan lacks the changes since its start",
+                    10_000,
+                    in("ChangeBuffer").remove("later.forEach(change -> newest.put(change.key(), change));")),
+            Mutant.of(
+                    "a scan counts although later changes are dropped",
+                    2_000,
+                    in("WatchFeed").remove("|| !entry.buffer.reaches(scan.start)")),
             Mutant.of(
                     "expiries from before a watch are not loaded",
                     200,
