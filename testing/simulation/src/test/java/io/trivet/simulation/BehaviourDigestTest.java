@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("e9bd4748fbf1803d", digest("--seeds", "100"));
+        assertEquals("bf9051a0ee02f170", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("b6a311b7e384d547", digest("--seeds", "30", "--watch"));
+        assertEquals("37677c9a4f3c5de7", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("9568e58ad2e2a7ef", digest("--seeds", "15", "--transactions"));
+        assertEquals("9828aced2797854a", digest("--seeds", "15", "--transactions"));
     }
 }

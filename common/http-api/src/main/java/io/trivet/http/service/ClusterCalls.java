@@ -243,7 +243,8 @@ public final class ClusterCalls {
                 turn -> caller.timeline()
                         .measure(
                                 "list",
-                                backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft()))).andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
+                                backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft())))
+                        .andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
         int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
         return attempt.apply(KeyListing.SNAPSHOT_PAGE_KEYS, smallBytes)
                 .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));
