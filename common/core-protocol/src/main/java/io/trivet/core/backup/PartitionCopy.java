@@ -74,6 +74,7 @@ final class PartitionCopy {
             if (!changes.values().isEmpty() || !changes.deleted().isEmpty()) {
                 sink.updated(partition, changes.values(), changes.deleted());
             }
+            inDoubt &= !(copied && changes.isServed());
             intents.update(partition, changes);
             return changes.status();
         });
@@ -132,7 +133,7 @@ final class PartitionCopy {
         return responsive;
     }
 
-    /** Whether a request has met a key in doubt since the last copied page. */
+    /** Whether a request has met a key in doubt since the last page, or the last changes of a complete copy. */
     boolean isInDoubt() {
         return inDoubt;
     }

@@ -75,6 +75,17 @@ final class BackupDriverTest implements BackupSink {
     }
 
     @Test
+    void forgetsADoubtThatEndsAfterTheCopy() {
+        Future<BackupDriver.Result> result = run(request -> {
+            if (request.step() instanceof Step.TakeChanges take && take.holdMillis() > 0 && holdMillis.size() == 1) {
+                return Status.IN_DOUBT;
+            }
+            return request.step() instanceof Step.Check ? Status.MORE : Status.DONE;
+        });
+        assertTrue(result.cause().getMessage().startsWith("The cluster is too busy"));
+    }
+
+    @Test
     void givesUpOnAPartitionThatKeepsFailingOver() {
         Future<BackupDriver.Result> result = run(request ->
                 request.step() instanceof Step.Check && request.partition() == 2 ? Status.START_AGAIN : Status.DONE);
