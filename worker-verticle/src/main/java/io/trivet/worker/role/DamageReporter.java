@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Logs damage, and passes it to the records of the damaged worker. An instance runs on the main event loop. */
 final class DamageReporter {
-    // LogRateLimit limits each of these loggers, so much damage cannot hide a key in doubt.
+    // LogRateLimit limits each logger. Doubts and each kind of damage have their own, so none hides another.
     private static final Logger LOG = LoggerFactory.getLogger(RowDamage.class);
     private static final Logger DOUBTS = LoggerFactory.getLogger(KeyInDoubtException.class);
     private static final long TIMEOUT_MILLIS = 5_000;
@@ -36,7 +36,8 @@ final class DamageReporter {
         String worker = map.flatMap(known -> known.worker(damage.worker()))
                 .map(WorkerInfo::name)
                 .orElse("this worker");
-        LOG.warn("The database of {} is damaged: {}. 'trivet status' counts further rows.", worker, describe(damage));
+        Logger log = LoggerFactory.getLogger(LOG.getName() + "." + damage.kind());
+        log.warn("The database of {} is damaged: {}. 'trivet status' counts further rows.", worker, describe(damage));
         if (damage.worker() == self.getAsInt()) {
             records.add(damage);
         } else if (map.filter(ClusterMap::hasThirdVersion).isPresent()) {
