@@ -53,7 +53,8 @@ final class QueryWatch {
     private RequestMemory.Ticket keptMemory;
     private Scheduler.Cancellable linger = () -> {};
     private long startedReads;
-    private boolean watchesSessions;
+    private Optional<WatchHub.Subscription> sessions = Optional.empty();
+    private boolean coversAllSessions;
 
     QueryWatch(HttpApi.Services services, ConsulQuery query, Caller first, Runnable onClose) {
         this.services = services;
@@ -124,6 +125,7 @@ final class QueryWatch {
 
     private WatchHub.Subscription watch(Bytes prefix, Predicate<Change> matters) {
         WatchListener listener = event -> {
+            coversAllSessions |= event instanceof WatchEvent.Ready && prefix.equals(ConsulSession.PREFIX);
             if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
                 close(ConsulApi.NOT_READY);
             } else if (event instanceof WatchEvent.Changed changed
@@ -161,10 +163,12 @@ final class QueryWatch {
             return null;
         } else if (result.next().isPresent()) {
             throw ConsulFields.tooLarge("Its result exceeds MAX_BATCH_SIZE.", "Read fewer keys, or leave out 'index'.");
-        } else if (!watchesSessions && !result.holders().isEmpty()) {
-            watch(ConsulSession.PREFIX, this::mayEndHolder);
-            watchesSessions = true;
+        } else if (sessions.isEmpty() && !result.holders().isEmpty()) {
+            sessions = Optional.of(watch(ConsulSession.PREFIX, this::mayEndHolder));
         }
+        result.holders().stream()
+                .filter(holder -> !coversAllSessions && !holders.contains(holder))
+                .forEach(holder -> sessions.orElseThrow().whenCovered(holder).onSuccess(covered -> loop.requestRead()));
         index = Optional.of(result.index());
         holders = result.holders();
         kept = Optional.of(result);

@@ -62,6 +62,30 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
     }
 
     @Test
+    void aHolderThatEndsBeforeItsPartitionIsWatchedWakesAQuery() {
+        server.leaders.hasLeader = partition -> false;
+        String id = session("delete", 0);
+        int holderPartition = partitionOf(server.workers.states.keySet().stream()
+                .filter(stored -> stored.text().endsWith("sessions/" + id))
+                .findFirst()
+                .orElseThrow());
+        String key = Stream.iterate("k", name -> name + "k")
+                .filter(name -> partitionOf(Bytes.utf8(name)) != holderPartition)
+                .findFirst()
+                .orElseThrow();
+        put("kv/" + key + "?acquire=" + id, "held").hasBody("true");
+        RawHttpClient waiting = send("GET", "kv/" + key + "?index=" + index(get("kv/" + key)), "");
+        Waits.awaitThat(() -> server.hub().watchers() == 2);
+        destroy(id);
+        server.leaders.hasLeader = partition -> partition == holderPartition;
+        answer(waiting).is(404);
+    }
+
+    private static int partitionOf(Bytes key) {
+        return FakeAdminCluster.MAP.partitionOf(key.array());
+    }
+
+    @Test
     void aDueHolderAndAnExpiryWakeAQueryAtASlowGateway() {
         server.gatewayAheadMillis = -3_600_000;
         hold("held", "delete", 0);

@@ -16,6 +16,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Reports in-memory changes as the single leader of all partitions. Runs on the caller's event loop. */
 final class InMemoryWatchFeedClient implements WatchFeedClient {
@@ -28,6 +29,7 @@ final class InMemoryWatchFeedClient implements WatchFeedClient {
     private long forgotten;
 
     volatile Optional<ClusterMap> map = Optional.of(FakeAdminCluster.MAP);
+    volatile IntPredicate hasLeader = partition -> true;
 
     private record RecordedChange(long number, int partition, Change change) {}
 
@@ -59,7 +61,7 @@ final class InMemoryWatchFeedClient implements WatchFeedClient {
 
     @Override
     public Optional<String> leaderAddress(int partition) {
-        return Optional.of("lane");
+        return Optional.of("lane").filter(address -> hasLeader.test(partition));
     }
 
     @Override
