@@ -32,11 +32,10 @@ export function headline(store, banner, title, line) {
   }
 
   store.on(["cluster", "nodes", "partitions", "processes", "busy", "connection", "diagnosis", "activity", "activity-outdated"], () => {
-    const [worst, ...others] = connectionProblem() ? [connectionProblem()] : problems(store);
-    // The page cannot know which of two problems causes the other, such as a flood and a slow node.
-    const next = others.find((other) => other.cause);
+    const [worst, next] = connectionProblem() ? [connectionProblem()] : problems(store);
     banner.dataset.kind = worst?.kind ?? "ok";
     setText(title, worst?.title ?? "The cluster is healthy.");
+    // The page cannot know which of two problems causes the other, such as a flood and a slow node.
     setText(line, [worst?.cause, next && `Also: ${next.title}`].filter(Boolean).join(" ") || detail());
   });
 }

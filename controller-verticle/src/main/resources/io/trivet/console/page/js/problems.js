@@ -24,19 +24,21 @@ export function problems(store) {
   const findFolders = "To see what fills it, press Measure under “Largest folders”.";
   const { under_replicated: underReplicated, moving, waiting } = store.get("cluster");
   const lostQuorum = noQuorum(store);
+  const failed = failedNodes(store);
+  const moves = underReplicated > 0 ? problem("warn", `Replicas are being rebuilt. ${AVAILABLE}`)
+    : moving + waiting > 0 && problem("info", `Partitions are moving. ${AVAILABLE}`);
   return [
     lostQuorum,
     full && problem("error", `The disk is full on ${full}.`, `Delete keys or enlarge the disk. ${findFolders}`),
     live.filter((worker) => worker.damage).map((worker) => problem("error", `${worker.name} reports a damaged replica.`, worker.damage)),
+    !lostQuorum && failed,
     !isDemonstration(store) && diagnosed(store.get("diagnosis")?.checks ?? []),
-    !lostQuorum && failedNodes(store),
     low && problem("warn", `The disk is nearly full on ${low}.`, findFolders),
     activity && flood(activity),
     activity?.findings.map(fromFinding),
     live.filter((worker) => worker.impairment).map((worker) => problem("warn", `${worker.name} avoids leading, because ${worker.impairment}.`)),
     activity && [failing(activity), !flood(activity) && slow(activity)],
-    underReplicated > 0 ? problem("warn", `Replicas are being rebuilt. ${AVAILABLE}`)
-      : moving + waiting > 0 && problem("info", `Partitions are moving. ${AVAILABLE}`),
+    !lostQuorum && !failed && moves,
   ].flat().filter(Boolean);
 }
 
