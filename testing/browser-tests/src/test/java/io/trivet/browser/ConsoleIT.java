@@ -80,7 +80,7 @@ final class ConsoleIT {
     void showsThreeReplicasPerPartitionAndTheStateOfEachNode() {
         assertThat(page.locator(".ring .cell")).hasCount(CELLS_OF_THE_RING);
         List.of("c1", "w1", "w2", "w3", "w4").forEach(name -> screen.awaitState(name, "serving"));
-        assertThat(page.locator("#headline")).hasText("The cluster is healthy.");
+        screen.awaitHealthy();
         assertThat(page.locator("#recent-events"))
                 .containsText("The cluster is available: 128 partitions on 4 workers.");
     }
@@ -138,7 +138,7 @@ final class ConsoleIT {
     @Test
     @Order(5)
     void writesAndReadsAKeyAndComparesItsReplicas() {
-        assertThat(page.locator("#headline")).hasText("The cluster is healthy.");
+        screen.awaitHealthy();
         screen.showView("keys");
         String markup = "<img src=x onerror=alert(1)>";
         screen.openKey(markup);
@@ -267,7 +267,7 @@ final class ConsoleIT {
         screen.awaitRecordedMove("→ w5");
         screen.screenshot("moving");
         screen.awaitState("w5", "serving");
-        screen.awaitHeadline("The cluster is healthy.");
+        screen.awaitHealthy();
         screen.recordMoves();
         screen.press("drain w5");
         screen.answer(true);
@@ -281,7 +281,7 @@ final class ConsoleIT {
         screen.awaitState("w5", "serving");
         assertServed();
         cluster.run("remove", "w5");
-        screen.awaitHeadline("The cluster is healthy.");
+        screen.awaitHealthy();
     }
 
     @Test
@@ -293,7 +293,7 @@ final class ConsoleIT {
         screen.awaitHeadline("Too many console pages are open. Close one and try again.");
         assertThat(page.locator("#live")).hasText("not live");
         viewers.disconnect();
-        screen.awaitHeadline("The cluster is healthy.");
+        screen.awaitHealthy();
     }
 
     @Test

@@ -123,6 +123,11 @@ final class ConsoleProductionIT {
 
     /** Edits the node's answers, because the figures of a real incident depend on the speed of the machine. */
     private void namesTheWorstProblem() {
+        // The machine's disk may be nearly full. A route cannot edit the stream of events that reports this.
+        page.addInitScript("""
+                const parseJson = JSON.parse;
+                JSON.parse = (text) => parseJson(text, (name, value) => (name === "disk" ? undefined : value));
+                """);
         JsonObject activity =
                 new JsonObject(page.request().get(url + "/v1/activity").text());
         JsonObject key = JsonObject.of("name", "big", "requests", 9_000, "bytes", 1 << 30, "micros", 900_000_000);

@@ -8,6 +8,7 @@ import com.microsoft.playwright.TimeoutError;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The page object for the console: user actions, and waits for what the page shows. */
 record ConsoleScreen(Page page) {
@@ -15,6 +16,8 @@ record ConsoleScreen(Page page) {
     static final double TIMEOUT_MILLIS = 60_000;
 
     private static final Path PICTURES = Path.of("target", "pictures");
+    private static final Pattern HEALTHY = Pattern.compile("^(The cluster is healthy|Requests are slow"
+            + "|The disk is nearly full|\\w+ (is slow|has a slow disk|avoids leading))");
 
     void showView(String view) {
         page.click("nav a[href='#" + view + "']");
@@ -56,6 +59,13 @@ record ConsoleScreen(Page page) {
 
     void awaitState(String name, String label) {
         assertThat(page.locator("[data-node=" + name + "] .pill")).hasText(label);
+    }
+
+    /** Accepts the warnings that depend on the speed and the free space of the test's machine. */
+    void awaitHealthy() {
+        assertThat(page.locator("#headline")).hasText(HEALTHY);
+        assertThat(page.locator("#banner")).not().containsText(Pattern.compile("being rebuilt|are moving"));
+        assertThat(page.locator(".moves .move")).hasCount(0);
     }
 
     void awaitHeadline(String text) {

@@ -80,7 +80,7 @@ final class ConsoleTokenIT {
         assertThat(page.locator("#token-refused")).isVisible();
         new ConsoleScreen(page).screenshot("token");
         enter(page, TOKEN);
-        assertThat(page.locator("#headline")).hasText("The cluster is healthy.");
+        new ConsoleScreen(page).awaitHealthy();
         return page;
     }
 

@@ -1,6 +1,7 @@
 package io.trivet.browser;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +15,7 @@ final class FailoverPictureIT {
 
     @Test
     void recordsThePauseAndTheReturnOfAWorker() throws IOException {
+        PlaywrightAssertions.setDefaultAssertionTimeout(ConsoleScreen.TIMEOUT_MILLIS);
         try (Chromium chromium = new Chromium();
                 ConsoleCluster cluster = ConsoleCluster.start()) {
             Page page = chromium.open(cluster.url(), WIDTH, ColorScheme.LIGHT);
@@ -25,7 +27,7 @@ final class FailoverPictureIT {
             screen.awaitHeadline("w2 is paused. All keys are available.");
             screen.press("unpause w2");
             recordSeconds(screen, 46, 58);
-            screen.awaitHeadline("The cluster is healthy.");
+            screen.awaitHealthy();
             chromium.close(page);
         }
     }

@@ -59,7 +59,7 @@ final class ValueEditorIT {
     void openPage() {
         page = chromium.open(cluster.url() + "/", 1_280, ColorScheme.LIGHT);
         screen = new ConsoleScreen(page);
-        screen.awaitHeadline("The cluster is healthy.");
+        screen.awaitHealthy();
         screen.showView("keys");
     }
 

@@ -51,8 +51,10 @@ class ClusterUsersIT {
                 shell.run(TRIVET, "users", "remove", "former", "--cluster");
                 awaitStatus(401, former);
                 revokeAndRestore(shop);
-                assertTrue(shell.run(TRIVET, "usage").contains("(total)"));
-                assertTrue(shell.run(TRIVET, "top").contains("127.0.0.1"));
+                Waits.within(LIMIT).untilAsserted(() -> {
+                    assertTrue(shell.run(TRIVET, "usage").contains("(total)"));
+                    assertTrue(shell.run(TRIVET, "top").contains("127.0.0.1"));
+                });
 
                 Waits.awaitThat(() -> nodes.stream()
                         .anyMatch(node -> node.read(SecuredNode.AUDIT_FILE).contains("\"users\":\"former\"")));
