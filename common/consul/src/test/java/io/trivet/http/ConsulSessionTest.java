@@ -11,15 +11,25 @@ import io.trivet.core.sharing.ProposedPlan;
 import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.Waits;
+import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.backend.HttpApiSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class ConsulSessionTest extends ConsulFixture {
+    @Test
+    void aSessionReportsNoKeyForLogsAndTraces() {
+        Promise<FinishedRequest> finished = Promise.promise();
+        server.backend.onFinished = finished::tryComplete;
+        session("release", 0);
+        assertEquals(List.of(), Waits.await(finished.future()).keys());
+    }
+
     @Test
     void aSessionExcludesOthersForTwiceItsTtlAfterEachRenewal() {
         String id = hold("k", "release", 0);

@@ -52,6 +52,12 @@ final class FinishedRequestTest {
     }
 
     @Test
+    void aLongPrefixIsCutForLogsAndTraces() {
+        FinishedRequest list = call("GET", "/v1/kv?prefix=" + "x".repeat(1_000), "");
+        assertEquals("x".repeat(256) + "...", list.firstKey());
+    }
+
+    @Test
     void batchesAndTransactionsReportTheirLargeValues() {
         Key large = new Key("a", false, 100_000);
         assertEquals(

@@ -75,7 +75,7 @@ class RequestTracingTest {
         export();
         ignoreFirstAttempt();
 
-        server.put("/v1/kv/plum", "secret", SAMPLED);
+        server.put("/v1/kv/plum?timeout=30s", "secret", SAMPLED);
 
         Span request = awaitSpan("PUT /v1/kv/{key}");
         assertEquals(TRACE, HexFormat.of().formatHex(request.getTraceId().toByteArray()));
@@ -115,8 +115,8 @@ class RequestTracingTest {
     void transactionsAndBatchesShowALimitedNumberOfAttempts() {
         export();
 
-        server.call("POST", "/v1/txn", increments(2));
-        server.call("POST", "/v1/batch", increments(100));
+        server.call("POST", "/v1/txn?timeout=30s", increments(2));
+        server.call("POST", "/v1/batch?timeout=30s", increments(100));
 
         assertTrue(phasesOf(awaitSpan("POST /v1/txn")).contains("attempt served"));
         assertEquals(32, phasesOf(awaitSpan("POST /v1/batch")).size());
@@ -166,7 +166,7 @@ class RequestTracingTest {
         server.get("/v1/count");
         ignoreFirstAttempt();
 
-        server.put("/v1/kv/a%22b", "secret", SAMPLED);
+        server.put("/v1/kv/a%22b?timeout=30s", "secret", SAMPLED);
 
         Waits.within(LIMIT).until(() -> !log.list.isEmpty());
         assertEquals("Slow request: PUT /v1/kv/{key}", log.list.get(0).getFormattedMessage());
@@ -174,22 +174,36 @@ class RequestTracingTest {
                 .collect(Collectors.toMap(pair -> pair.key, pair -> pair.value.toString()));
         assertEquals("\"a\\\"b\"", line.get("key"));
         assertEquals(TRACE, line.get("trace_id"));
-        String phases =
-                ".attempt \\d+ ms at w\\d: no_response, failover \\d+ ms at " + line.get("leader") + ": served.";
-        assertTrue(line.get("phases").matches(phases), line::toString);
+        String phases = line.get("phases");
+        assertTrue(phases.matches(".*attempt \\d+ ms at w\\d: no_response.*"), phases);
+        assertTrue(phases.matches(".*failover \\d+ ms at " + line.get("leader") + ": served.*"), phases);
         assertFalse(line.toString().contains("secret"));
     }
 
     @Test
     void theLogHasFiveLinesInTenSeconds() {
-        for (int second = 0; second < 20; second++) {
-            long now = Duration.ofSeconds(second).toNanos();
-            FinishedRequest.Timing timing = new FinishedRequest.Timing(
-                    "GET", MultiMap.caseInsensitiveMultiMap(), now, now, RequestTimeline.NONE);
-            tracer.accept(new FinishedRequest("/kv", true, false, 200, "", "", List.of(), 0, 1, Optional.of(timing)));
-        }
+        IntStream.range(0, 20).forEach(second -> finish(second, 1));
 
         assertEquals(10, log.list.size());
+    }
+
+    @Test
+    void aRequestThatIsTwiceAsSlowPassesTheLimitAndCountsTheSuppressedLines() {
+        IntStream.of(10, 10, 10, 10, 10, 15, 19, 20, 39, 40).forEach(micros -> finish(0, micros));
+
+        List<Object> suppressed = log.list.stream()
+                .flatMap(line -> line.getKeyValuePairs().stream())
+                .filter(pair -> pair.key.equals("suppressed"))
+                .map(pair -> pair.value)
+                .toList();
+        assertEquals(List.of(0L, 0L, 0L, 0L, 0L, 2L, 1L), suppressed);
+    }
+
+    private void finish(int second, long micros) {
+        long now = Duration.ofSeconds(second).toNanos();
+        FinishedRequest.Timing timing =
+                new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), now, now, RequestTimeline.NONE);
+        tracer.accept(new FinishedRequest("/kv", true, false, 200, "", "", List.of(), 0, micros, Optional.of(timing)));
     }
 
     /** A test cannot set variables, but the SDK also reads system properties. */

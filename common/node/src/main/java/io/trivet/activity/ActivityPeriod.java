@@ -21,6 +21,7 @@ final class ActivityPeriod {
     private static final int EXACT_REQUESTS = 100;
     private static final int SAMPLE_ONE_IN = 16;
     private static final int LIGHT_BYTES = 16 << 10;
+    private static final long LIGHT_MICROS = 50_000;
 
     final ActivityCounts counts = new ActivityCounts();
 
@@ -39,21 +40,19 @@ final class ActivityPeriod {
         if (!request.isLongPoll() && kind != Count.LIST && kind != Count.BATCH) {
             counts.record(Histogram.REQUEST, request.micros());
         }
-        boolean isLight = request.keys().size() <= 1 && request.bytes() < LIGHT_BYTES;
+        long micros = request.busyMicros();
+        boolean isLight = request.keys().size() <= 1 && request.bytes() < LIGHT_BYTES && micros <= LIGHT_MICROS;
         int weight = isLight && counts.get(kind) > EXACT_REQUESTS ? SAMPLE_ONE_IN : 1;
         // Unlike every 16th request, an irrational step also samples a repeating pattern of keys evenly.
         if ((long) (counts.get(kind) * Math.E) % weight != 0) {
             return this;
         }
-        long micros = request.isLongPoll() ? 0 : weight * request.micros();
-        RequestLoad load = new RequestLoad(Math.max(weight, request.keys().size()), weight * request.bytes(), micros);
+        RequestLoad load =
+                new RequestLoad(Math.max(weight, request.keys().size()), weight * request.bytes(), weight * micros);
         total = total.plus(load);
         users.add(request.user(), load);
         addresses.add(request.address(), load);
-        // Consul's sessions have no key of the client. Their requests only check some writable prefix.
-        if (!request.route().contains("/session/")) {
-            divideAmongKeys(load, request.keys());
-        }
+        divideAmongKeys(load, request.keys());
         return this;
     }
 

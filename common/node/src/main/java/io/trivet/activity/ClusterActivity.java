@@ -22,6 +22,9 @@ public final class ClusterActivity {
     private static final long SLOW_MICROS = 20_000;
     private static final int SLOW_FACTOR = 4;
     private static final int MIN_SAMPLES = 20;
+    // Waits of seconds leave time for only a few samples in a minute.
+    private static final int MIN_STALLED_SAMPLES = 5;
+    private static final long STALLED_MICROS = 1_000_000;
     /** This percentile ignores a single pause, and shows a lasting change after a quarter of a minute. */
     private static final int TYPICAL = 75;
 
@@ -88,7 +91,8 @@ public final class ClusterActivity {
 
     /** Returns a finding if the node is much slower than the median of all nodes. */
     private Optional<JsonObject> compare(String name, Histogram histogram, String kind, String problem) {
-        if (nodes.get(name).samples(histogram) < MIN_SAMPLES) {
+        long own = nodes.get(name).percentileMicros(histogram, TYPICAL).orElse(0L);
+        if (nodes.get(name).samples(histogram) < (own > STALLED_MICROS ? MIN_STALLED_SAMPLES : MIN_SAMPLES)) {
             return Optional.empty();
         }
         List<Long> all = nodes.values().stream()
@@ -96,7 +100,6 @@ public final class ClusterActivity {
                 .sorted()
                 .toList();
         long median = all.get((all.size() - 1) / 2);
-        long own = nodes.get(name).percentileMicros(histogram, TYPICAL).orElseThrow();
         String times = String.format(Locale.ROOT, " %.1f ms, against %.1f ms on other nodes.", own / 1e3, median / 1e3);
         JsonObject finding = JsonObject.of("kind", kind, "node", name, "description", problem + times);
         return own > Math.max(SLOW_MICROS, SLOW_FACTOR * median) ? Optional.of(finding) : Optional.empty();

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.routing.RequestTimeline;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.backend.FinishedRequest.Key;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.telemetry.Metrics;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -137,6 +140,39 @@ final class ActivityTest {
         assertEquals(1_000, step.getDouble("p50_micros"), 100);
         assertEquals(80_000, step.getDouble("p99_micros"), 8_000);
         assertEquals(List.of(98_000L), column("users", "micros"));
+    }
+
+    @Test
+    void aLongPollIsChargedItsPhasesUpToItsDuration() {
+        RequestTimeline timeline = new RequestTimeline(() -> now * 1_000_000);
+        Promise<Void> turn = Promise.promise();
+        timeline.measure("queue", turn.future());
+        now += 7;
+        turn.complete();
+        Optional<FinishedRequest.Timing> timing =
+                Optional.of(new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), 0, 0, timeline));
+        w1.recorder.record(new FinishedRequest(KEY, true, true, 304, "ann", "", List.of(), 0, 30_000_000, timing));
+        w1.recorder.record(new FinishedRequest(KEY, true, true, 200, "bob", "", List.of(), 0, 5_000, timing));
+        w1.recorder.record(new FinishedRequest("/v1/locks", false, true, 200, "eve", "", List.of(), 0, 9_000, timing));
+
+        assertEquals(List.of(7_000L, 5_000L, 0L), column("users", "micros"));
+    }
+
+    @Test
+    void aBusyNodeCountsASlowRequestExactly() {
+        IntStream.range(0, 200).forEach(i -> w1.read("shop", "fast", 1, 1));
+        w1.read("shop", "slow", 1, 5_000_000);
+
+        assertEquals(5_000_000L, column("keys", "micros").get(0));
+    }
+
+    @Test
+    void fiveCommitsOfSecondsShowASlowDisk() {
+        w1.sample(30, 1, 1);
+        w2.sample(4, 1, 5_000);
+        assertEquals(List.of(), column("findings", "kind"));
+        w2.sample(1, 1, 5_000);
+        assertEquals(List.of("slow_disk"), column("findings", "kind"));
     }
 
     @Test

@@ -7,14 +7,31 @@ import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /** Sets the log's format and level. Until the settings are read, {@code logback.xml} applies. */
 public final class Logging {
+    /** JSON allows these characters, but they could control a terminal, or break or reorder a line. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x9f\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]");
+
     private Logging() {}
+
+    /** A client's text as the value of a field. Both formats quote it once, so that it cannot forge other fields. */
+    public record Quoted(String text) {
+        @Override
+        public String toString() {
+            return printable(Json.encode(text));
+        }
+    }
+
+    private static String printable(String json) {
+        return UNPRINTABLE.matcher(json).replaceAll(found -> "\\\\u%04x".formatted(json.codePointAt(found.start())));
+    }
 
     public static void configure(Format format, Threshold threshold) {
         // Logging backends other than Logback keep their own configuration.
@@ -85,10 +102,11 @@ public final class Logging {
                     .put("thread", event.getThreadName())
                     .put("message", event.getFormattedMessage());
             Optional.ofNullable(event.getKeyValuePairs())
-                    .ifPresent(pairs -> pairs.forEach(pair -> line.put(pair.key, String.valueOf(pair.value))));
+                    .ifPresent(pairs -> pairs.forEach(pair -> line.put(
+                            pair.key, pair.value instanceof Quoted quoted ? quoted.text : String.valueOf(pair.value))));
             Optional.ofNullable(event.getThrowableProxy())
                     .ifPresent(failure -> line.put("failure", stackTrace.convert(event)));
-            return (line.encode() + "\n").getBytes(StandardCharsets.UTF_8);
+            return (printable(line.encode()) + "\n").getBytes(StandardCharsets.UTF_8);
         }
     }
 

@@ -53,6 +53,15 @@ final class LoggingTest {
     }
 
     @Test
+    void bothFormatsQuoteAndEscapeTheTextOfAClientOnce() {
+        Logging.Quoted key = new Logging.Quoted("ä\"\n" + (char) 0x9b + (char) 0x202e);
+        log.atInfo().addKeyValue("key", key).log("Slow");
+        assertEquals("\"ä\\\"\\n\\u009b\\u202e\"", key.toString());
+        assertEquals(key.text(), line().getString("key"));
+        assertTrue(output.toString(StandardCharsets.UTF_8).contains(key.toString()));
+    }
+
+    @Test
     void debugAppliesOnlyToTrivet() {
         logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
         Logging.setThreshold(Logging.Threshold.DEBUG, logging);

@@ -239,6 +239,8 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         long nanos = System.nanoTime() - startNanos;
         server.telemetry.recordRequest(routeLabel, method.name(), status, nanos);
         if (accessesKeys) {
+            // A user must not plant names among the keys of others. Consul's sessions only check some writable prefix.
+            boolean hasOwnKeys = status != 403 && !routeLabel.contains("/session/");
             server.telemetry.recordActivity(new FinishedRequest(
                     routeLabel,
                     method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD),
@@ -246,8 +248,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
                     status,
                     caller.map(known -> known.user().name()).orElse("(unauthenticated)"),
                     http.remoteAddress() == null ? "" : http.remoteAddress().hostAddress(),
-                    // A user must not plant names among the keys of others.
-                    caller.filter(known -> status != 403).map(Caller::usedKeys).orElse(List.of()),
+                    caller.filter(known -> hasOwnKeys).map(Caller::usedKeys).orElse(List.of()),
                     requestBytes + responseBytes,
                     TimeUnit.NANOSECONDS.toMicros(nanos),
                     caller.map(known -> new FinishedRequest.Timing(

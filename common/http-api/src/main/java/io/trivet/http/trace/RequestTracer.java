@@ -8,13 +8,14 @@ import io.trivet.core.routing.RequestTimeline.Phase;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.FinishedRequest;
+import io.trivet.telemetry.Logging;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -33,9 +34,11 @@ public final class RequestTracer implements Consumer<FinishedRequest> {
     private final Vertx vertx;
     private final long slowMicros;
     private final IntFunction<String> workerNames;
+    private final AtomicLong suppressed = new AtomicLong();
     private volatile Optional<SpanSender> spans = Optional.empty();
     private long windowEnd = Long.MIN_VALUE;
     private int lines;
+    private long slowestLoggedMicros;
 
     public RequestTracer(Vertx vertx, Duration slowAfter, Supplier<Optional<ClusterMap>> map) {
         this.vertx = vertx;
@@ -66,7 +69,7 @@ public final class RequestTracer implements Consumer<FinishedRequest> {
     public void accept(FinishedRequest request) {
         request.timing().ifPresent(timing -> {
             Optional<String> traceId = spans.flatMap(sender -> sender.send(request, timing));
-            if (request.micros() > slowMicros && !isLongOnPurpose(request) && mayLog(timing.readyNanos())) {
+            if (request.micros() > slowMicros && !isLongOnPurpose(request) && mayLog(request, timing.readyNanos())) {
                 log(request, timing, traceId);
             }
         });
@@ -78,15 +81,20 @@ public final class RequestTracer implements Consumer<FinishedRequest> {
     }
 
     /** During overload every request is slow, so the limit applies before a line is built. */
-    private synchronized boolean mayLog(long nowNanos) {
+    private synchronized boolean mayLog(FinishedRequest request, long nowNanos) {
         if (nowNanos >= windowEnd) {
             windowEnd = nowNanos + WINDOW_NANOS;
             lines = 0;
+            slowestLoggedMicros = 0;
         }
-        return ++lines <= LINES_PER_WINDOW;
+        if (++lines > LINES_PER_WINDOW && request.micros() < 2 * slowestLoggedMicros) {
+            suppressed.incrementAndGet();
+            return false;
+        }
+        slowestLoggedMicros = Math.max(slowestLoggedMicros, request.micros());
+        return true;
     }
 
-    /** JSON's quoting keeps a client's text from starting another line. */
     private void log(FinishedRequest request, FinishedRequest.Timing timing, Optional<String> exportedId) {
         long sendNanos = timing.startNanos() + MICROSECONDS.toNanos(request.micros()) - timing.readyNanos();
         List<Phase> phases = timing.timeline().longestFirst();
@@ -100,9 +108,9 @@ public final class RequestTracer implements Consumer<FinishedRequest> {
         LOG.atInfo()
                 .addKeyValue("status", request.status())
                 .addKeyValue("ms", MICROSECONDS.toMillis(request.micros()))
-                .addKeyValue("user", Json.encode(request.user()))
+                .addKeyValue("user", new Logging.Quoted(request.user()))
                 .addKeyValue("address", request.address())
-                .addKeyValue("key", Json.encode(request.firstKey()))
+                .addKeyValue("key", new Logging.Quoted(request.firstKey()))
                 .addKeyValue("bytes", request.bytes())
                 .addKeyValue("leader", leader.orElse("-"))
                 .addKeyValue("trace_id", exportedId.or(() -> callersId).orElse("-"))
@@ -110,6 +118,7 @@ public final class RequestTracer implements Consumer<FinishedRequest> {
                         "phases",
                         phases.stream().limit(LOGGED_PHASES).map(this::describe).toList())
                 .addKeyValue("send_ms", NANOSECONDS.toMillis(sendNanos))
+                .addKeyValue("suppressed", suppressed.getAndSet(0))
                 .log("Slow request: {} {}", timing.method(), request.route());
     }
 
