@@ -12,6 +12,7 @@ import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Buffers the changes that the leaders of one lane choose, and answers the gateways that poll for them. Partitions that
@@ -36,6 +38,7 @@ public final class WatchFeed {
     private static final long PREFIX_SCANS_MILLIS = 1_000;
 
     private static final int MAX_WAITING_POLLS = 1_024;
+    private static final int MAX_RUNNING_PREFIX_SCANS = 64;
 
     private final Scheduler scheduler;
     private final Limits limits;
@@ -55,6 +58,7 @@ public final class WatchFeed {
 
     private static final class WatchedPartition {
         private final ChangeBuffer buffer;
+        private final Set<PrefixScan> runningScans = new LinkedHashSet<>();
         private long polledAt;
         private boolean scanning;
         private double unreportedPart;
@@ -252,7 +256,7 @@ public final class WatchFeed {
         return watched.get(partition) == entry && leader.leadership().isVerified();
     }
 
-    /** Replaces a gap with the rows under the polled prefix. After a failure, the response omits the partition. */
+    /** Replaces a gap with the rows under the polled prefix. A failed or refused scan omits the partition. */
     private Future<Void> scanPrefix(
             PartitionPosition from, WatchedPartition entry, Leader leader, BatchBuilder response) {
         int partition = from.partition();
@@ -262,12 +266,18 @@ public final class WatchFeed {
         PrefixSet keys = response.poll.keys();
         Bytes prefix = keys.prefixes().get(0);
         Ballot since = from.position().ballot();
-        PrefixScan scan = entry.lastPrefixScan
+        Optional<PrefixScan> shared = Stream.concat(entry.lastPrefixScan.stream(), entry.runningScans.stream())
                 .filter(last -> last.prefix.equals(prefix) && last.since.equals(since))
-                .orElseGet(() -> new PrefixScan(
-                        prefix, since, entry.buffer.position(), findRows(partition, leader, prefix, since)));
-        entry.lastPrefixScan = Optional.of(scan);
+                .findFirst();
+        if (shared.isEmpty() && runningPrefixScans() >= MAX_RUNNING_PREFIX_SCANS) {
+            return Future.succeededFuture();
+        }
+        PrefixScan scan = shared.orElseGet(() ->
+                new PrefixScan(prefix, since, entry.buffer.position(), findRows(partition, leader, prefix, since)));
+        entry.runningScans.add(scan);
         return scan.rows.transform(rows -> {
+            entry.runningScans.remove(scan);
+            entry.lastPrefixScan = Optional.of(scan);
             if (rows.failed() || !canScan(partition, entry, leader) || !entry.buffer.reaches(scan.start)) {
                 entry.lastPrefixScan = Optional.empty();
             } else if (rows.result().isEmpty()) {
@@ -277,6 +287,10 @@ public final class WatchFeed {
             }
             return Future.succeededFuture();
         });
+    }
+
+    private int runningPrefixScans() {
+        return watched.values().stream().mapToInt(each -> each.runningScans.size()).sum();
     }
 
     private Future<Optional<List<Change>>> findRows(int partition, Leader leader, Bytes prefix, Ballot since) {

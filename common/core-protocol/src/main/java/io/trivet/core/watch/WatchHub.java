@@ -6,7 +6,6 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,7 +35,7 @@ public final class WatchHub {
     private final ChangePoller poller;
     private final WatchCatchUp catchUp;
     private final Map<WatchFilter, Set<WatchSession>> sessions = new LinkedHashMap<>();
-    private final List<CoverageWait> coverageWaits = new ArrayList<>();
+    private final Set<CoverageWait> coverageWaits = new LinkedHashSet<>();
     /** The number of changes in each partition since all watchers got an event id. */
     private final Map<Integer, Long> changesAfterId = new HashMap<>();
 
@@ -103,8 +102,9 @@ public final class WatchHub {
         public Future<Void> whenCovered(Bytes key) {
             Promise<Void> covered = Promise.promise();
             if (!session.isClosed()) {
-                coverageWaits.add(new CoverageWait(session, map.partitionOf(key.array()), covered));
-                completeCoverageWaits();
+                CoverageWait wait = new CoverageWait(session, map.partitionOf(key.array()), covered);
+                coverageWaits.add(wait);
+                completeIfCovered(wait);
             }
             return covered.future();
         }
@@ -236,12 +236,14 @@ public final class WatchHub {
     }
 
     private void completeCoverageWaits() {
-        List<CoverageWait> covered = coverageWaits.stream()
-                .filter(wait -> poller.covers(wait.session.filter()))
-                .filter(wait -> poller.position(wait.partition).isPresent() && !wait.session.isBehind(wait.partition))
-                .toList();
-        coverageWaits.removeAll(covered);
-        covered.forEach(wait -> wait.covered.tryComplete());
+        List.copyOf(coverageWaits).forEach(this::completeIfCovered);
+    }
+
+    private void completeIfCovered(CoverageWait wait) {
+        boolean isLive = poller.position(wait.partition).isPresent() && !wait.session.isBehind(wait.partition);
+        if (isLive && poller.covers(wait.session.filter()) && coverageWaits.remove(wait)) {
+            wait.covered.complete();
+        }
     }
 
     private boolean hasAllPositions() {

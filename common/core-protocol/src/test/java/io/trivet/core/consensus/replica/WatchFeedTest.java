@@ -131,6 +131,23 @@ class WatchFeedTest {
     }
 
     @Test
+    void atTheLimitOfScansARetrySharesItsScanAndANewPrefixMustPollAgain() {
+        WatchPosition before = since(WatchPosition.NONE).to();
+        IntStream.range(0, 30).forEach(i -> put("key" + i));
+        assertTrue(since(before).hasGap());
+        cluster.storage.hold();
+        IntStream.range(0, 64).forEach(i -> feed.poll("gateway", poll(before, "key" + i, 0)));
+        Future<ChangeBatch> retry = feed.poll("gateway", poll(before, "key0", 0));
+        ChangePoll late = poll(before, "late", 0);
+        assertEquals(ChangeBatch.EMPTY, feed.poll("gateway", late).result());
+
+        cluster.storage.release();
+        cluster.scheduler.advance(10);
+        assertEquals(List.of("key0"), keys(retry.result().partitions().get(0)));
+        assertEquals(1, feed.poll("gateway", late).result().partitions().size());
+    }
+
+    @Test
     void aPrefixOfSeveralPagesHasNoGapAfterOtherKeysHaveFilledTheBuffer() {
         WatchPosition before = since(WatchPosition.NONE).to();
         List<String> own = IntStream.range(10, 25).mapToObj(i -> "own" + i).toList();
