@@ -119,33 +119,6 @@ class DamagedDatabaseIT {
     }
 
     @Test
-    void theScrubReplacesAListIndexThatLacksAKey() throws IOException {
-        checkIndexes();
-        database.sql("checkpoint");
-        byte[] old = Files.readAllBytes(file("rows_by_key_1"));
-        put(small("new", 5));
-        damageAndReconnect("rows_by_key_1", file -> System.arraycopy(old, 0, file, 0, old.length));
-        assertEquals(7, countListed());
-
-        checkIndexes();
-
-        assertEquals(8, countListed(), "without the index");
-        start();
-        worker.withListIndex();
-        assertEquals(8, countListed(), "with a new index");
-    }
-
-    private void checkIndexes() {
-        store.loop().get(() -> store.store().checkIndexes(P, Bytes.EMPTY, 10));
-    }
-
-    private int countListed() {
-        return await(store.list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 10))
-                .items()
-                .size();
-    }
-
-    @Test
     void commitsGetPastABadPage() throws IOException {
         damageAndReconnect("rows", FLIP);
 

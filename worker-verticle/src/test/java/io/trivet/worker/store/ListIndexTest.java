@@ -46,6 +46,24 @@ class ListIndexTest {
         assertEquals(List.of("rows_by_key_3"), indexes(database));
     }
 
+    /** An index that is not ready misses writes, as if an old page had come back. */
+    @Test
+    void theScrubReplacesAnIndexThatLacksAKey(TestDatabase database) {
+        EventLoopStore store = database.start().withListIndex().connect();
+        await(store.commit(write(0, entry("a", 1, 1, "v"))));
+        store.loop().get(() -> store.store().checkIndexes(0, Bytes.EMPTY, 10));
+        String setReady = "update pg_index set indisready = $1 where indexrelid = 'rows_by_key_1'::regclass";
+        database.sql(setReady, false);
+        await(store.commit(write(0, entry("b", 1, 1, "v"))));
+        database.sql(setReady, true);
+        assertEquals(1, countKeys(store));
+
+        store.loop().get(() -> store.store().checkIndexes(0, Bytes.EMPTY, 10));
+
+        assertEquals(2, countKeys(store), "without the index");
+        assertEquals(2, countKeys(database.start().withListIndex().connect()), "with a new index");
+    }
+
     @Test
     void aFullDiskGetsNoIndex(TestDatabase database) {
         TestDatabase.WorkerRun worker = database.start();

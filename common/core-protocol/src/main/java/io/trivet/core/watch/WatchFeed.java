@@ -290,7 +290,9 @@ public final class WatchFeed {
     }
 
     private int runningPrefixScans() {
-        return watched.values().stream().mapToInt(each -> each.runningScans.size()).sum();
+        return watched.values().stream()
+                .mapToInt(each -> each.runningScans.size())
+                .sum();
     }
 
     private Future<Optional<List<Change>>> findRows(int partition, Leader leader, Bytes prefix, Ballot since) {

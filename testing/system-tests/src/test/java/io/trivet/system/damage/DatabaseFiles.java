@@ -55,7 +55,7 @@ public final class DatabaseFiles {
         this.random = random;
         Path data = node.postgres().home().resolve("data");
         node.sql("trivet", RELATIONS).forEach(row -> files.put(row.getString(0), data.resolve(row.getString(1))));
-        // The worker replaces this file by itself. DamagedDatabaseIT damages it.
+        // The worker replaces this file by itself. ListIndexTest covers that.
         files.keySet().removeIf(name -> name.startsWith("rows_by_key"));
         node.sql("postgres", "alter system set shared_buffers = '2MB'");
         node.sql("postgres", "checkpoint");
