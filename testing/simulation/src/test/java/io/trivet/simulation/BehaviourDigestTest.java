@@ -13,7 +13,7 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("bf9051a0ee02f170", digest("--seeds", "100"));
+        assertEquals("cc8df4cf3574e7ef", digest("--seeds", "100"));
     }
 
     @Test
@@ -23,6 +23,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("9828aced2797854a", digest("--seeds", "15", "--transactions"));
+        assertEquals("e77df8f0603103ce", digest("--seeds", "15", "--transactions"));
     }
 }

@@ -30,12 +30,16 @@ final class ScanThrottle {
     /** After a failover, each of many partitions has one small page, whose time is mostly a round trip. */
     private static final int MAX_URGENT_PAGES = 4;
 
+    /** Slower pages wait for the database. Several of them would be sent again, and so delay each other further. */
+    private static final long SLOW_PAGE_MILLIS = 250;
+
     private final Scheduler scheduler;
     private final LongSupplier operations;
     private final ArrayDeque<Scan> urgent = new ArrayDeque<>();
     private final ArrayDeque<Scan> waiting = new ArrayDeque<>();
     private final StartLoop loop = new StartLoop();
     private int runningUrgent;
+    private int urgentLimit = MAX_URGENT_PAGES;
     private boolean running;
     private boolean paused;
 
@@ -62,6 +66,10 @@ final class ScanThrottle {
                 setRunning(isUrgent, false);
                 if (!isUrgent) {
                     pauseAfter(scheduler.nowMillis() - startMillis, operations.getAsLong() - operationsBefore);
+                } else if (urgent.isEmpty() && runningUrgent == 0) {
+                    urgentLimit = MAX_URGENT_PAGES;
+                } else if (scheduler.nowMillis() - startMillis >= SLOW_PAGE_MILLIS) {
+                    urgentLimit = 1;
                 }
                 startNext();
                 promise.handle(result);
@@ -103,12 +111,11 @@ final class ScanThrottle {
     }
 
     private void startNext() {
-        loop.runWhile(
-                () -> urgent.isEmpty() ? isIdle() && !waiting.isEmpty() : runningUrgent < MAX_URGENT_PAGES, () -> {
-                    Scan next = (urgent.isEmpty() ? waiting : urgent).remove();
-                    if (!next.result.future().isComplete() && !next.failIfEnded()) {
-                        next.start.run();
-                    }
-                });
+        loop.runWhile(() -> urgent.isEmpty() ? isIdle() && !waiting.isEmpty() : runningUrgent < urgentLimit, () -> {
+            Scan next = (urgent.isEmpty() ? waiting : urgent).remove();
+            if (!next.result.future().isComplete() && !next.failIfEnded()) {
+                next.start.run();
+            }
+        });
     }
 }

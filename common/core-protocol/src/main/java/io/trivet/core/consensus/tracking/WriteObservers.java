@@ -4,9 +4,9 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
@@ -14,8 +14,8 @@ import java.util.function.Function;
  * observer that is still here has seen every change since it was added.
  */
 public final class WriteObservers {
-    /** An observer can remove itself during a call. */
-    private final List<Observer> observers = new CopyOnWriteArrayList<>();
+    /** Copied for each change, so that an observer can remove itself during a call. */
+    private List<Observer> observers = List.of();
 
     /** Sees each row before and after its replication, and may delay it. */
     public interface Observer {
@@ -38,10 +38,12 @@ public final class WriteObservers {
     WriteObservers() {}
 
     public void add(Observer observer) {
+        observers = new ArrayList<>(observers);
         observers.add(observer);
     }
 
     public void remove(Observer observer) {
+        observers = new ArrayList<>(observers);
         observers.remove(observer);
     }
 
@@ -50,7 +52,7 @@ public final class WriteObservers {
     }
 
     public void clear() {
-        observers.clear();
+        observers = List.of();
     }
 
     /** A write waits for one observer only, so that their delays cannot add up. */
