@@ -129,7 +129,9 @@ final class RowVote {
     /** Returns the replicas whose readable answer only damage can explain. */
     WorkerSet wrongReplicas() {
         if (contradictsOwnRow() && isMajority(opponents())) {
-            return WorkerSet.of(self);
+            // Opponents that differ prove nothing. One may have an orphan, while the other has purged the key.
+            boolean agree = replicasStoring(rows.get(opponents().get(0))).containsAll(opponents());
+            return agree ? WorkerSet.of(self) : WorkerSet.empty();
         }
         if (!mayBePurged() || isTied() || newest().filter(watermark::covers).isPresent()) {
             return WorkerSet.empty();
