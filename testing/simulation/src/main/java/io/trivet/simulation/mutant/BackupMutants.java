@@ -2,6 +2,7 @@ package io.trivet.simulation.mutant;
 
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
+import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 
 /** Bugs that make a backup differ from its moment, or let fencing numbers fall after a restore. */
@@ -32,6 +33,7 @@ final class BackupMutants {
                     in("BackupSession").remove("cache.dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
                     "B3: a leader starts before it is verified",
+                    Scenario.BACKUP_OF_OWN_ORPHAN,
                     in("BackupRequestHandler").remove("!leader.leadership().isVerified() ||")),
             Mutant.of(
                     "B4: the keys of a lost response are forgotten",

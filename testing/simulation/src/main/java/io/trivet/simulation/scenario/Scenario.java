@@ -47,6 +47,7 @@ public enum Scenario {
     PREPARE_BEFORE_ACCEPT(Scenario::prepareBeforeAccept),
     UNREACHABLE_JOINING_REPLICA(Scenario::unreachableJoiningReplica),
     MAJORITY_OF_THE_UNION(Scenario::majorityOfTheUnion),
+    BACKUP_OF_OWN_ORPHAN(VerificationScenarios::backupOfOwnOrphan),
     ROW_ON_NEXT_VOTERS(VerificationScenarios::rowOnNextVoters),
     SYNC_OF_EARLIER_EPOCH(VerificationScenarios::syncOfEarlierEpoch),
     FORGOTTEN_PROMISE(Scenario::forgottenPromise),

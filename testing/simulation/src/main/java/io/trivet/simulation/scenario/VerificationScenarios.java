@@ -6,21 +6,56 @@ import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
 import static io.trivet.simulation.scenario.ScriptedCluster.E;
 
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupRequestHandler;
+import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
-/** The {@link Scenario}s in which a new leader is verified during a replica change. */
+/** The {@link Scenario}s in which a new leader must be verified. */
 final class VerificationScenarios {
     private VerificationScenarios() {}
+
+    /** Only A has stored a write. A leads again, and a backup starts before A has compared its rows. */
+    static Optional<String> backupOfOwnOrphan() {
+        ScriptedCluster cluster = new ScriptedCluster();
+        cluster.lead(A);
+        cluster.worker(A).put("k", "chosen");
+        cluster.run(50);
+        cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
+        cluster.worker(A).put("k", "orphan");
+        cluster.run(10);
+        cluster.worker(A).replica().resign("the script says so");
+        cluster.dropOwn(ReplicaRequest.ListKeys.class::isInstance);
+        cluster.lead(A);
+
+        BackupRequestHandler backups = new BackupRequestHandler(
+                new SimScheduler(cluster.time(), 0, SimWallClock.exact()),
+                () -> Optional.of(cluster.worker(A).replica()),
+                BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
+        UUID id = new UUID(0, 1);
+        backups.handle(new BackupRequest(0, id, 1, 1, 0, new BackupRequest.Step.Start(Bytes.EMPTY)));
+        Future<BackupResponse> page =
+                backups.handle(new BackupRequest(0, id, 2, 1, 1, new BackupRequest.Step.Copy(Bytes.EMPTY, 10)));
+        cluster.run(50);
+        return page.result().values().stream()
+                .filter(item -> item.value().orElseThrow().text().equals("orphan"))
+                .findFirst()
+                .map(item -> "a backup has copied a row that was never chosen");
+    }
 
     /**
      * The voters change from A, B, C to A, B, D. B reports the sync, and then writes 10 only to B and D. A takes over
