@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -34,7 +35,8 @@ final class RpcWorkerClientTest {
                 Precondition.NONE,
                 0,
                 1,
-                OperationId.NONE);
+                OperationId.NONE,
+                Author.UNKNOWN);
         return workers.send(
                 worker,
                 new OperationRequest(

@@ -100,6 +100,9 @@ final class LaneRpcHandler implements RpcHandler {
     /** Fails while the database is unavailable. The leader must not mistake that for a refusal by the acceptor. */
     private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest request) {
         if (request instanceof ReplicaRequest.Accept accept) {
+            if (isTooNew(accept)) {
+                return Future.failedFuture("the row needs a newer cluster map");
+            }
             accept.entries()
                     .forEach(entry -> valueSizes.record(
                             entry.key(), entry.row().state().content().length()));
@@ -107,6 +110,16 @@ final class LaneRpcHandler implements RpcHandler {
         return lane.replicas()
                 .map(replicas -> replicas.handle(request).compose(response -> unlessTooNew(replicas, response)))
                 .orElseGet(() -> Future.failedFuture(lane.problem()));
+    }
+
+    /** The database must shut out release 1.1 before it holds a history. The leader sends the row again. */
+    private boolean isTooNew(ReplicaRequest.Accept accept) {
+        return lane.replicas()
+                        .flatMap(LaneReplicas::map)
+                        .filter(ClusterMap::hasThirdVersion)
+                        .isEmpty()
+                && accept.entries().stream()
+                        .anyMatch(entry -> entry.row().state().holdsHistory());
     }
 
     /** Release 1.1 would drop the whole batch. Without a response, its leader asks the other replicas. */

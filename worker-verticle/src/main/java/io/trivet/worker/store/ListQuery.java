@@ -47,20 +47,21 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             ) l on true""";
 
     private static final String COLUMNS = """
-            state, digest, octet_length(value) as size, case when $8 then value end as value,
-            case when $8 then octet_length(value) else 0 end
-              + case when %s then octet_length(state) else 0 end as bytes""".formatted(RowColumns.IS_SHARED);
+            %s as state, %s as digest, octet_length(value) as size, case when $8 then value end as value,
+            case when $8 then coalesce(octet_length(value), 0) else 0 end
+              + case when %s then octet_length(state) else 0 end as bytes""".formatted(StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED);
 
+    /** A row with a history may be due although its value has not expired. */
     private static final String IS_LISTED = """
-            r.value is not null and (r.due_at is null or r.due_at not between 1 and $7 or $10 and %s)
-            """.formatted(RowColumns.IS_SHARED);
+            (r.value is not null and (r.due_at is null or %s not between 1 and $7 or $10 and %s)
+              or $11 and %s)""".formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, StateColumn.HAS_HISTORY);
 
     private static final String BY_PARTITION = """
             select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
               lateral (
                 select r.partition, r.key, %2$s,
-                  row_number() over (order by r.key %1$s rows unbounded preceding) > $11 as surplus
-                from rows r where %3$s and %4$s order by r.key %1$s limit $11 + 1
+                  row_number() over (order by r.key %1$s rows unbounded preceding) > $12 as surplus
+                from rows r where %3$s and %4$s order by r.key %1$s limit $12 + 1
               ) r
             order by r.key %1$s""";
 
@@ -129,6 +130,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                     && valueBytes == other.valueBytes
                     && withExpiredShared == other.withExpiredShared
                     && span.reverse() == other.span.reverse()
+                    && span.withDeleted() == other.span.withDeleted()
                     && partitions.equals(other.partitions);
         }
 
@@ -167,7 +169,8 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                 .addValue(first.expiryCutoff)
                 .addValue(first.withValues())
                 .addValue(first.maxBytes())
-                .addValue(first.withExpiredShared);
+                .addValue(first.withExpiredShared)
+                .addValue(first.span.withDeleted());
         if (!usesIndex) {
             parameters.addValue(first.partitionLimit);
         }
@@ -216,6 +219,8 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                 .filter(stored -> !withValue || RowDigest.of(key, stored, RowColumns.DIGEST_SEED) == row.getLong(3))
                 .orElseThrow(() -> new UnreadableRowException(row.getInteger("partition"), key))
                 .state();
-        return ListedKey.of(key, state, row.getInteger("size"), withValue);
+        return row.getValue("size") == null
+                ? ListedKey.deleted(key, state)
+                : ListedKey.of(key, state, row.getInteger("size"), withValue);
     }
 }

@@ -1,7 +1,6 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
@@ -36,9 +35,6 @@ final class RowColumns {
     /** True if linked sites share the row {@code r}. The row's flags follow the format. */
     static final String IS_SHARED = "(get_byte(substring(r.state for 2), 1) & " + RowCodec.IS_SHARED + " <> 0)";
 
-    /** The first byte of the column {@code state}. It lets a later release read the rows of an earlier one. */
-    private static final int FORMAT = 1;
-
     private RowColumns() {}
 
     /**
@@ -65,13 +61,14 @@ final class RowColumns {
                 .filter(row -> RowDigest.of(key, row, DIGEST_SEED) == found.getLong(from + 2)
                         && row.isTombstone() == (found.getValue(from + 1) == null)
                         && row.stamp().equals(stamp(found, from + 3))
+                        && StateColumn.hasValidHeader(key, row, found.getBuffer(from))
                         && row.state().dueAt() == Objects.requireNonNullElse(found.getLong(from + 5), KeyState.NEVER));
     }
 
     /** Reads the columns {@code state} and {@code value}, which start at {@code from}. A null value stays empty. */
     static Optional<Row> decodableRow(io.vertx.sqlclient.Row found, int from) {
         try {
-            Row row = state(found.getBuffer(from));
+            Row row = StateColumn.decode(found.getBuffer(from));
             return Optional.of(
                     found.getValue(from + 1) == null
                             ? row
@@ -79,14 +76,6 @@ final class RowColumns {
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
-    }
-
-    static Row state(Buffer column) {
-        ByteReader in = new ByteReader(column.getBytes());
-        ByteReader.require(in.readByte() == FORMAT, "unknown format of a stored row");
-        Row row = RowCodec.read(in);
-        in.requireEnd();
-        return row;
     }
 
     static Bytes bytes(io.vertx.sqlclient.Row found, int at) {
@@ -203,10 +192,7 @@ final class RowColumns {
             digests[at] = digest;
             dueTimes[at] = state.dueAt() == KeyState.NEVER ? null : (Long) state.dueAt();
             keys[at] = buffer(primaryKey.key());
-            packed.truncate(0);
-            packed.writeByte(FORMAT);
-            RowCodec.write(packed, new Row(row.stamp(), state.withValueBytes(Bytes.EMPTY)));
-            states[at] = Buffer.buffer(packed.length()).appendBytes(packed.backingArray(), 0, packed.length());
+            states[at] = StateColumn.encode(primaryKey.key(), row, packed);
             values[at] = state.content() instanceof KeyState.Content.Value value ? buffer(value.bytes()) : null;
             return digest;
         }

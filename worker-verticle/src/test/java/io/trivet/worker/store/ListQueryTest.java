@@ -1,5 +1,8 @@
 package io.trivet.worker.store;
 
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.RecentOperations;
+import io.trivet.fixture.FixedValues;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
@@ -17,6 +20,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.TestRows;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -75,6 +79,26 @@ class ListQueryTest {
     }
 
     @Test
+    void listsKeysWhoseHistoryIsDueAndDeletedKeysOnlyOnRequest() {
+RowStamp stamp = TestRows.stamp(1, 1);
+KeyState deleted = new KeyState(KeyState.Content.TOMBSTONE, stamp, 0, KeyState.NEVER, 9, KeyClock.of(2), RecentOperations.NONE);
+        store(0, withDueHistory(entry("kept", 1, 1, "v")), withDueHistory(new Row.Entry(Bytes.utf8("deleted"), new Row(stamp, deleted))));
+        store(1, TestRows.tombstone("gone", 1, 1), entry("plain", 1, 1, "v"));
+        KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
+
+        assertEquals(List.of("kept", "plain"), keys(await(store.list(ALL, all, 10, 1_000))));
+        ListPage withDeleted = await(store.list(ALL, all.andDeletedKeys(), 10, 1_000));
+        assertEquals(List.of("deleted", "kept", "plain"), keys(withDeleted));
+        assertTrue(withDeleted.items().get(0).isDeleted());
+    }
+
+    private static Row.Entry withDueHistory(Row.Entry entry) {
+        StoredHistory history = new StoredHistory(Bytes.of(new byte[50_000]), 5);
+        return new Row.Entry(
+                entry.key(), new Row(entry.row().stamp(), entry.row().state().withHistory(history)));
+    }
+
+    @Test
     void fillsAPageWithoutGapsIfOnePartitionHasAlmostAllKeys() {
         List<String> keys = IntStream.range(100, 200).mapToObj(i -> "k" + i).toList();
         store(0, keys.stream().map(key -> entry(key, 1, 1, "v")).toArray(Row.Entry[]::new));
@@ -97,7 +121,7 @@ class ListQueryTest {
         List<Supplier<Future<ListPage>>> lists = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             Bytes prefix = Bytes.utf8(Integer.toString(random.nextInt(random.nextBoolean() ? 20 : 200)));
-            KeySpan span = new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, i % 11 == 0, Bytes.EMPTY, Bytes.EMPTY);
+            KeySpan span = new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, i % 11 == 0, Bytes.EMPTY, Bytes.EMPTY, false);
             List<Integer> partitions = i % 13 == 0 ? List.of(1) : ALL;
             int limit = i % 3 == 0 ? 4 : 100;
             int bytes = i % 2 * 2_000;
@@ -122,7 +146,8 @@ class ListQueryTest {
     void listsARangeInReverse() {
         store(0, entry("a", 1, 1, "v"), entry("b", 1, 1, "v"), entry("d", 1, 1, "v"));
         store(1, entry("c", 1, 1, "v"), entry("e", 1, 1, "v"));
-        KeySpan span = new KeySpan(Bytes.EMPTY, Bytes.utf8("b"), Bytes.utf8("e"), true, Bytes.EMPTY, Bytes.EMPTY);
+        KeySpan span =
+                new KeySpan(Bytes.EMPTY, Bytes.utf8("b"), Bytes.utf8("e"), true, Bytes.EMPTY, Bytes.EMPTY, false);
 
         assertEquals(List.of("d", "c"), keys(await(store.list(ALL, span, 2, 0))));
         assertEquals(List.of("d"), keys(await(store.list(ALL, span, 2, 1))), "the bytes count from the highest key");

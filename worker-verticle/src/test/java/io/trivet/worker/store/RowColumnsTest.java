@@ -74,7 +74,7 @@ class RowColumnsTest {
 
     @Test
     void aPurgeWatermark() {
-        PurgeWatermark watermark = new PurgeWatermark(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"));
+        PurgeWatermark watermark = new PurgeWatermark(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"), Bytes.EMPTY);
         assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, watermark.toState(5)));
     }
 

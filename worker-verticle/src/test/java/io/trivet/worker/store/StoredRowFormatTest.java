@@ -10,6 +10,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.StoredHistory;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import io.vertx.core.buffer.Buffer;
@@ -32,13 +33,23 @@ final class StoredRowFormatTest {
     void columns() throws IOException {
         SampleFile file = new SampleFile(1, "row-columns");
         SampleFormat<Row> state =
-                SampleFormat.ofBuffers(row -> (Buffer) columnsOf(row).get(STATE_COLUMN), RowColumns::state);
+                SampleFormat.ofBuffers(row -> (Buffer) columnsOf(row).get(STATE_COLUMN), StateColumn::decode);
         Map.of("plain", ROW, "tombstone", TOMBSTONE, "full", FULL_ROW).forEach((name, row) -> {
             file.add(state, name + ".state", new Row(row.stamp(), row.state().withValueBytes(Bytes.EMPTY)));
             List<Object> others = new ArrayList<>(columnsOf(row));
             others.remove(STATE_COLUMN);
             file.addResult(name + ".others", others);
         });
+        file.verify();
+    }
+
+    @Test
+    void stateWithAHistory() throws IOException {
+        SampleFile file = new SampleFile(3, "row-columns");
+        file.add(
+                SampleFormat.ofBuffers(row -> (Buffer) columnsOf(row).get(STATE_COLUMN), StateColumn::decode),
+                "history.state",
+                new Row(TOMBSTONE.stamp(), TOMBSTONE.state().withHistory(new StoredHistory(KEY, 900))));
         file.verify();
     }
 

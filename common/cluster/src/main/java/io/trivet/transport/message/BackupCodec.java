@@ -11,6 +11,7 @@ import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.IntentCodec;
+import io.trivet.core.history.HistoryRules;
 import java.util.List;
 
 /** The part of {@link RpcCodec} that encodes the requests of backups and restores, and their responses. */
@@ -21,6 +22,7 @@ final class BackupCodec {
     private static final int CHECK = 3;
     private static final int END = 4;
     private static final int RAISE_FENCING_FLOOR = 5;
+    private static final int INSTALL_HISTORY_RULES = 6;
 
     /** The index is the code on the wire. */
     private static final List<Status> STATUSES =
@@ -60,6 +62,9 @@ final class BackupCodec {
         } else if (step instanceof Step.RaiseFencingFloor raise) {
             out.writeByte(RAISE_FENCING_FLOOR);
             out.writeVarint(raise.floor());
+        } else if (step instanceof Step.InstallHistoryRules install) {
+            out.writeByte(INSTALL_HISTORY_RULES);
+            out.writeBytes(install.rules().encode());
         } else {
             out.writeByte(step instanceof Step.Check ? CHECK : END);
         }
@@ -75,6 +80,7 @@ final class BackupCodec {
             case CHECK -> new Step.Check();
             case END -> new Step.End();
             case RAISE_FENCING_FLOOR -> readFloor(in);
+            case INSTALL_HISTORY_RULES -> new Step.InstallHistoryRules(HistoryRules.decode(in.readBytes()));
             default -> throw malformed("unknown step of a backup");
         };
     }

@@ -16,6 +16,9 @@ import java.util.Optional;
 final class ListCodec {
     private static final int MIN_LISTED_KEY_BYTES = 16;
 
+    private static final int REVERSE = 1;
+    private static final int WITH_DELETED = 2;
+
     private ListCodec() {}
 
     static void writeQuery(ByteWriter out, LaneQuery query, boolean extended) {
@@ -25,7 +28,7 @@ final class ListCodec {
         if (extended) {
             out.writeBytes(span.start());
             out.writeBytes(span.end());
-            out.writeBoolean(span.reverse());
+            out.writeByte((span.reverse() ? REVERSE : 0) | (span.withDeleted() ? WITH_DELETED : 0));
             out.writeBytes(span.delimiter());
         }
         out.writeBytes(span.after());
@@ -46,8 +49,18 @@ final class ListCodec {
     }
 
     private static KeySpan readSpan(ByteReader in) {
+        Bytes prefix = in.readBytes();
+        Bytes start = in.readBytes();
+        Bytes end = in.readBytes();
+        int flags = in.readByte(REVERSE | WITH_DELETED);
         return new KeySpan(
-                in.readBytes(), in.readBytes(), in.readBytes(), in.readBoolean(), in.readBytes(), in.readBytes());
+                prefix,
+                start,
+                end,
+                (flags & REVERSE) != 0,
+                in.readBytes(),
+                in.readBytes(),
+                (flags & WITH_DELETED) != 0);
     }
 
     static RpcResponse readPage(ByteReader in, boolean extended) {

@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
@@ -27,6 +28,7 @@ public final class OperationCodec {
     // Requests
     private static final int MAY_BE_DUPLICATE = 1;
     private static final int FAILOVER = 2;
+    private static final int HAS_AUTHOR = 4;
 
     // Operations
     private static final int GET = 0;
@@ -43,6 +45,9 @@ public final class OperationCodec {
     private static final int CAUSAL = 11;
     private static final int MERGE = 12;
     private static final int INCREMENT_WITH_MIN = 13;
+    private static final int GET_WITH_HISTORY = 14;
+    private static final int REVERT = 15;
+    private static final int ERASE = 16;
 
     // Preconditions
     private static final int MIN_ETAG_BYTES = 9;
@@ -79,20 +84,29 @@ public final class OperationCodec {
     // ---------------------------------------------------------------- requests
 
     public static void writeRequest(ByteWriter out, OperationRequest request) {
-        out.writeByte((request.mayBeDuplicate() ? MAY_BE_DUPLICATE : 0) | (request.failover() ? FAILOVER : 0));
+        boolean hasAuthor = !request.operation().author().equals(Author.UNKNOWN);
+        out.writeByte((request.mayBeDuplicate() ? MAY_BE_DUPLICATE : 0)
+                | (hasAuthor ? HAS_AUTHOR : 0)
+                | (request.failover() ? FAILOVER : 0));
         out.writePartition(request.partition());
         out.writeVarint(request.mapVersion());
         writeOperation(out, request.operation());
+        if (hasAuthor) {
+            request.operation().author().write(out);
+        }
     }
 
     /** Returns a request with deadline 0. Clocks differ between nodes, so the receiver computes its own deadline. */
     public static OperationRequest readRequest(ByteReader in) {
-        int flags = in.readByte(MAY_BE_DUPLICATE | FAILOVER);
+        int flags = in.readByte(MAY_BE_DUPLICATE | FAILOVER | HAS_AUTHOR);
         int partition = in.readPartition();
         long mapVersion = in.readVarint();
         boolean mayBeDuplicate = (flags & MAY_BE_DUPLICATE) != 0;
         boolean failover = (flags & FAILOVER) != 0;
-        return new OperationRequest(partition, readOperation(in), mayBeDuplicate, failover, 0, mapVersion);
+        boolean hasAuthor = (flags & HAS_AUTHOR) != 0;
+        Operation operation = readOperation(in, hasAuthor);
+        require(hasAuthor != operation.author().equals(Author.UNKNOWN), "redundant author");
+        return new OperationRequest(partition, operation, mayBeDuplicate, failover, 0, mapVersion);
     }
 
     // ---------------------------------------------------------------- operations
@@ -107,7 +121,7 @@ public final class OperationCodec {
         out.writeOperationId(operation.answeredBelow());
     }
 
-    private static Operation readOperation(ByteReader in) {
+    private static Operation readOperation(ByteReader in, boolean hasAuthor) {
         OperationId id = in.readOperationId();
         Bytes key = in.readBytes();
         return new Operation(
@@ -117,12 +131,13 @@ public final class OperationCodec {
                 readPrecondition(in),
                 in.readFixedInt(),
                 in.readFixedInt(),
-                in.readOperationId());
+                in.readOperationId(),
+                hasAuthor ? Author.read(in) : Author.UNKNOWN);
     }
 
     static void writeAction(ByteWriter out, Operation.Action action) {
         if (action instanceof Operation.Action.Get get) {
-            out.writeByte(get.evenIfDeleted() ? GET_EVEN_IF_DELETED : GET);
+            out.writeByte(get.withHistory() ? GET_WITH_HISTORY : get.evenIfDeleted() ? GET_EVEN_IF_DELETED : GET);
             out.writeVarint(get.maxBytes());
         } else if (action instanceof Operation.Action.Put put) {
             out.writeByte(PUT);
@@ -156,7 +171,19 @@ public final class OperationCodec {
         } else if (action instanceof Operation.Action.Merge merge) {
             out.writeByte(MERGE);
             out.writeBytes(merge.pulled());
-        } else if (action instanceof Operation.Action.Acquire acquire) {
+        } else if (action instanceof Operation.Action.Revert revert) {
+            out.writeByte(REVERT);
+            out.writeVarint(revert.from());
+            out.writeVarint(revert.to());
+        } else if (action instanceof Operation.Action.Erase) {
+            out.writeByte(ERASE);
+        } else {
+            writeLockAction(out, (OnLock) action);
+        }
+    }
+
+    private static void writeLockAction(ByteWriter out, OnLock action) {
+        if (action instanceof Operation.Action.Acquire acquire) {
             out.writeByte(ACQUIRE);
             out.writeUuid(acquire.leaseId());
             out.writeString(acquire.owner());
@@ -169,7 +196,7 @@ public final class OperationCodec {
             out.writeVarint(abandon.fencingNumber());
         } else {
             out.writeByte(action instanceof Operation.Action.Renew ? RENEW : RELEASE);
-            out.writeUuid(((OnLock) action).leaseId());
+            out.writeUuid(action.leaseId());
         }
     }
 
@@ -177,7 +204,9 @@ public final class OperationCodec {
         int type = in.readByte();
         return switch (type) {
             case STEP -> StepCodec.readStep(in, key);
-            case GET_EVEN_IF_DELETED -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE), true);
+            case GET_EVEN_IF_DELETED -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE), true, false);
+            case GET_WITH_HISTORY -> new Operation.Action.Get(in.readVarint(Integer.MAX_VALUE), false, true);
+            case ERASE -> new Operation.Action.Erase();
             case CAUSAL -> {
                 int write = in.readByte();
                 require(write != GET, "a causal read");
@@ -205,6 +234,7 @@ public final class OperationCodec {
                         in.readFixedLong(),
                         type == INCREMENT ? Operation.Action.Increment.NO_MIN : in.readFixedLong());
             case TOUCH -> new Operation.Action.Touch(in.readVarint());
+            case REVERT -> new Operation.Action.Revert(in.readVarint(), in.readVarint());
             case ACQUIRE ->
                 new Operation.Action.Acquire(
                         in.readUuid(),

@@ -24,6 +24,7 @@ import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.RowDamage;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Decision;
@@ -33,6 +34,8 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.SnapshotMark;
@@ -42,6 +45,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
+import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -59,7 +63,7 @@ final class RequestFormatTest {
 
     private static final LaneQuery SPAN = new LaneQuery(
             List.of(5, 200),
-            new KeySpan(KEY, Bytes.utf8("a"), Bytes.utf8("z"), true, Bytes.utf8("/"), OTHER_KEY),
+            new KeySpan(KEY, Bytes.utf8("a"), Bytes.utf8("z"), true, Bytes.utf8("/"), OTHER_KEY, false),
             100,
             true,
             7);
@@ -79,6 +83,7 @@ final class RequestFormatTest {
         for (RowDamage.Kind kind : RowDamage.Kind.values()) {
             addThird("report-damage." + kind, new RpcRequest.ReportDamage(5, KEY, kind));
         }
+        addHistories();
         third.verify();
         addNodeRequests();
         addCommands();
@@ -169,8 +174,8 @@ final class RequestFormatTest {
     }
 
     private void addOperations() {
-        addAction("get", new Action.Get(1_000, false));
-        addAction("get-even-if-deleted", new Action.Get(1_000, true));
+        addAction("get", new Action.Get(1_000, false, false));
+        addAction("get-even-if-deleted", new Action.Get(1_000, true, false));
         addAction("put", new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.empty()));
         addAction("restore", new Action.Put(VALUE.bytes(), "", 0, Optional.of(new Action.Saved(7, TIME))));
         addAction("delete", new Action.Delete());
@@ -199,11 +204,31 @@ final class RequestFormatTest {
         file.addEach(
                 FORMAT,
                 "execute.decide",
-                Decision.Kind.values(),
+                FixedValues.firstDecisionKinds(),
                 kind -> execute(
                         new TransactionStep.Decide(STAMP, Optional.of(new Decision(kind, 7)), List.of(INTENT_NAME)),
                         Precondition.NONE,
                         false));
+    }
+
+    private void addHistories() {
+        Optional<Decision> declined = Optional.of(new Decision(Decision.Kind.REVERT_DECLINED, 7));
+        addWithAuthor("get-with-history", Action.Get.WITH_HISTORY);
+        addWithAuthor("revert", new Action.Revert(40, 30));
+        addWithAuthor("erase", new Action.Erase());
+        addWithAuthor("decide.REVERT_DECLINED", new TransactionStep.Decide(STAMP, declined, List.of()));
+        Step install =
+                new Step.InstallHistoryRules(new HistoryRules(7, List.of(new HistoryRule(KEY, 10, 900, TIME, 800))));
+        addThird("backup.install-history-rules", new RpcRequest.Backup(new BackupRequest(5, ID, 0, 0, 0, install)));
+        addThird(
+                "list-deleted",
+                new RpcRequest.ListKeys(new LaneQuery(List.of(5), SPAN.span().andDeletedKeys(), 100, false, 0)));
+    }
+
+    private void addWithAuthor(String name, Action action) {
+        Operation operation =
+                new Operation(OPERATION, KEY, action, Precondition.NONE, 14, 15, OLDER_OPERATION, new Author("ann", 2));
+        addThird("execute." + name, new RpcRequest.Execute(new OperationRequest(5, operation, false, false, 0, 40)));
     }
 
     private void addBackupsAndLinks() {
@@ -246,7 +271,7 @@ final class RequestFormatTest {
     }
 
     private static RpcRequest<?> execute(Action action, Precondition condition, boolean failover) {
-        Operation operation = new Operation(OPERATION, KEY, action, condition, 14, 15, OLDER_OPERATION);
+        Operation operation = new Operation(OPERATION, KEY, action, condition, 14, 15, OLDER_OPERATION, Author.UNKNOWN);
         return new RpcRequest.Execute(new OperationRequest(5, operation, !failover, failover, 0, 40));
     }
 }

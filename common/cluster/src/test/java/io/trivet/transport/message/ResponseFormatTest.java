@@ -38,6 +38,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.WatchPosition;
+import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -75,6 +76,10 @@ final class ResponseFormatTest {
                 "scrubbed",
                 new RpcResponse.Scrubbed(
                         new ScrubProgress(300, 2, WorkerSet.of(3), WorkerSet.of(4), Optional.of(KEY))));
+        StoredDecision declined = new StoredDecision(STAMP, new Decision(Decision.Kind.REVERT_DECLINED, 7));
+        addThird(
+                "executed.decided.REVERT_DECLINED",
+                executed(new StepReply.Ended(StepReply.Fate.REMOVED, Optional.of(declined))));
         addThird("activity", new RpcResponse.Activity(KEY));
         addThird("replica.stamp", new RpcResponse.FromReplica(new ReplicaResponse.Stamp(Optional.of(STAMP))));
         addThird("replica.unreadable", new RpcResponse.FromReplica(new ReplicaResponse.Unreadable(KEY)));
@@ -202,7 +207,7 @@ final class ResponseFormatTest {
         file.addEach(
                 FORMAT,
                 "executed.decided",
-                Decision.Kind.values(),
+                FixedValues.firstDecisionKinds(),
                 kind -> executed(new StepReply.Ended(
                         StepReply.Fate.REMOVED, Optional.of(new StoredDecision(STAMP, new Decision(kind, 7))))));
     }

@@ -1,5 +1,6 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.FencingFloor;
@@ -138,7 +139,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 new BackupRequest.Step.Copy(Bytes.utf8(text()), random.nextInt(5_000)),
                 new BackupRequest.Step.TakeChanges(random.nextInt(1 << 20), random.nextBoolean(), random.nextInt(999)),
                 new BackupRequest.Step.Check(),
-                new BackupRequest.Step.End(),
+                new BackupRequest.Step.End(), new BackupRequest.Step.InstallHistoryRules(new HistoryRules(natural(), List.of())),
                 new BackupRequest.Step.RaiseFencingFloor(random.nextLong(FencingFloor.LIMIT)));
         return new BackupRequest(
                 random.nextInt(5_000),
@@ -228,7 +229,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
     private LaneQuery laneQuery() {
         KeySpan span = random.nextBoolean()
                 ? KeySpan.of(bytes(), bytes())
-                : new KeySpan(bytes(), bytes(), bytes(), random.nextBoolean(), bytes(), bytes());
+                : new KeySpan(bytes(), bytes(), bytes(), random.nextBoolean(), bytes(), bytes(), false);
         return new LaneQuery(listOf(5, this::partition), span, natural(), random.nextBoolean(), random.nextInt(2));
     }
 

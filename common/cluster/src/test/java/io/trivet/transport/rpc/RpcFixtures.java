@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
@@ -80,7 +81,8 @@ final class RpcFixtures {
     static RpcRequest.Execute put(long deadline) {
         OperationId id = OperationId.of(1_700_000_000_000L, 1, 1);
         Operation.Action action = new Operation.Action.Put(Bytes.utf8("value"), "text/plain", Operation.Action.NO_TTL);
-        Operation operation = new Operation(id, Bytes.utf8("key"), action, Precondition.NONE, 1, 2, OperationId.NONE);
+        Operation operation =
+                new Operation(id, Bytes.utf8("key"), action, Precondition.NONE, 1, 2, OperationId.NONE, Author.UNKNOWN);
         return new RpcRequest.Execute(new OperationRequest(0, operation, false, false, deadline, 1));
     }
 

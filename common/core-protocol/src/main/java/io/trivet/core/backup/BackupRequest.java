@@ -1,6 +1,7 @@
 package io.trivet.core.backup;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.history.HistoryRules;
 import java.util.UUID;
 
 /**
@@ -34,5 +35,8 @@ public record BackupRequest(int partition, UUID backup, long number, long starte
 
         /** Belongs to a restore, and needs no {@link Start}. See {@link FencingFloor}. */
         record RaiseFencingFloor(long floor) implements Step {}
+
+        /** Belongs to no backup, but changes the purge watermark as a restore does. It needs cluster version 3. */
+        record InstallHistoryRules(HistoryRules rules) implements Step {}
     }
 }

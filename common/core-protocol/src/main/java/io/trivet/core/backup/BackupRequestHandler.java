@@ -63,6 +63,13 @@ public final class BackupRequestHandler {
                     .raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(raise.floor()))
                     .map(BackupResponse.of(Status.DONE));
         }
+        if (request.step() instanceof Step.InstallHistoryRules install) {
+            // Running writes may have begun under the previous rules (H2).
+            return leader.cache()
+                    .raiseWatermark(install.rules()::installIn)
+                    .compose(chosen -> leader.cache().awaitRunningTasks())
+                    .map(BackupResponse.of(Status.DONE));
+        }
         Optional<Backup> backup = Optional.ofNullable(backups.get(request.backup()));
         backup.ifPresent(known -> known.lastRequestMillis = scheduler.nowMillis());
         Optional<BackupSession> session = backup.map(known -> known.sessions.get(request.partition()));

@@ -24,7 +24,9 @@ public record Decision(Kind kind, int index) {
         /** The values of the gets exceed the limit of this request. The anchor does not remember this decision. */
         RESULT_TOO_LARGE,
         /** The write at the index concerns a shared key whose home is not this site. */
-        NOT_AT_HOME
+        NOT_AT_HOME,
+        /** The revert at the index has found a changed key, or cannot restore its version. */
+        REVERT_DECLINED
     }
 
     public boolean isCommitted() {

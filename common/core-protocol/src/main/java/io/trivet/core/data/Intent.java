@@ -36,9 +36,12 @@ public record Intent(
         return new Intent(stamp, transaction, attempt, patienceMillis, anchor, next, others);
     }
 
-    /** Returns the size of the next value and of the listed keys. */
+    /** Returns the size of the next value, of its history and of the listed keys. */
     public int variableBytes() {
         int keyBytes = committed.stream().mapToInt(other -> other.key.length()).sum();
-        return keyBytes + next.map(state -> state.content().length()).orElse(0);
+        return keyBytes
+                + next.map(state -> state.content().length()
+                                + state.history().bytes().length())
+                        .orElse(0);
     }
 }

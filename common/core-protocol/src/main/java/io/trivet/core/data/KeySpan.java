@@ -13,10 +13,12 @@ import java.util.Optional;
  * @param end all keys are below this one
  * @param delimiter keys with these bytes after the prefix are listed as their folder
  * @param after the list has already passed this key
+ * @param withDeleted whether the list also names the deleted keys that have a history
  */
-public record KeySpan(Bytes prefix, Bytes start, Bytes end, boolean reverse, Bytes delimiter, Bytes after) {
+public record KeySpan(
+        Bytes prefix, Bytes start, Bytes end, boolean reverse, Bytes delimiter, Bytes after, boolean withDeleted) {
     public static KeySpan of(Bytes prefix, Bytes after) {
-        return new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, false, Bytes.EMPTY, after);
+        return new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, false, Bytes.EMPTY, after, false);
     }
 
     /** Whether only {@code prefix} and {@code after} are set. */
@@ -61,7 +63,18 @@ public record KeySpan(Bytes prefix, Bytes start, Bytes end, boolean reverse, Byt
     }
 
     public KeySpan afterKey(Bytes key) {
-        return new KeySpan(prefix, start, end, reverse, delimiter, key);
+        return new KeySpan(prefix, start, end, reverse, delimiter, key, withDeleted);
+    }
+
+    public KeySpan andDeletedKeys() {
+        return new KeySpan(prefix, start, end, reverse, delimiter, after, true);
+    }
+
+    /** Returns empty for a tombstone that this list leaves out. */
+    public Optional<ListedKey> itemOf(Bytes key, Row row, boolean withValue) {
+        return withDeleted && row.isTombstone() && !row.state().history().isEmpty()
+                ? Optional.of(ListedKey.deleted(key, row.state()))
+                : ListedKey.of(key, row, withValue);
     }
 
     /** Also skips the rest of the key's folder. */

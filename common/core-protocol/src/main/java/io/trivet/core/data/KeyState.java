@@ -18,13 +18,14 @@ public record KeyState(
         long writtenAt,
         KeyClock clock,
         RecentOperations recent,
-        IntentAndDecisions transactions) {
+        IntentAndDecisions transactions,
+        StoredHistory history) {
     public static final long NEVER = Long.MAX_VALUE;
 
     /** The {@link #dueAt} of all rows with an intent, and of no other row. A new leader finds them by it (T10). */
     public static final long INTENT_DUE_AT = 0;
 
-    /** Creates the state of a key that no transaction has used. */
+    /** Creates the state of a key that no transaction has used, and that has no history. */
     public KeyState(
             Content content,
             RowStamp etag,
@@ -33,7 +34,7 @@ public record KeyState(
             long writtenAt,
             KeyClock clock,
             RecentOperations recent) {
-        this(content, etag, version, expiresAt, writtenAt, clock, recent, IntentAndDecisions.NONE);
+        this(content, etag, version, expiresAt, writtenAt, clock, recent, IntentAndDecisions.NONE, StoredHistory.NONE);
     }
 
     /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
@@ -49,7 +50,7 @@ public record KeyState(
     }
 
     public KeyState withWrittenAt(long wallClockMillis) {
-        return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent, transactions);
+        return new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, recent, transactions, history);
     }
 
     /** Replaces the bytes of a value, and keeps its media type. A tombstone stays as it is. */
@@ -63,21 +64,34 @@ public record KeyState(
                         writtenAt,
                         clock,
                         recent,
-                        transactions)
+                        transactions,
+                        history)
                 : this;
     }
 
-    /** Returns the state as a reader sees it, which also lacks intent and decisions. */
+    /** Returns the state as a reader sees it, which also lacks intent, decisions and history. */
     public KeyState withoutRecentOperations() {
         return new KeyState(content, etag, version, expiresAt, writtenAt, clock, RecentOperations.NONE);
     }
 
     public KeyState withRecentOperations(RecentOperations operations) {
-        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations, transactions);
+        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, operations, transactions, history);
     }
 
     public KeyState withTransactions(IntentAndDecisions other) {
-        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, other);
+        return new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, other, history);
+    }
+
+    public KeyState withHistory(StoredHistory other) {
+        return other == history
+                ? this
+                : new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, transactions, other);
+    }
+
+    /** Whether this state or its intent has a history. */
+    public boolean holdsHistory() {
+        return !history.isEmpty()
+                || intent().flatMap(Intent::next).filter(KeyState::holdsHistory).isPresent();
     }
 
     public Optional<Intent> intent() {
@@ -89,9 +103,10 @@ public record KeyState(
         return OperationId.max(recent.newestId(), transactions.decisions().newestId());
     }
 
-    /** Returns the size of the value, the intent and conflicting versions. All other fields are small. */
+    /** Returns the size of the value, the history, the intent and conflicting versions. All other fields are small. */
     public int variableBytes() {
         return content.length()
+                + history.bytes().length()
                 + clock.shared().length()
                 + (intent().isPresent() ? intent().get().variableBytes() : 0);
     }
@@ -105,9 +120,12 @@ public record KeyState(
         return content.isValue();
     }
 
-    /** Returns when a value expires, or when a tombstone's grace period starts. Sweeps ignore the row until then. */
+    /**
+     * Returns when a value or an earlier version expires, or else when a tombstone's grace period starts. Sweeps ignore the row until then.
+     */
     public long dueAt() {
-        return intent().isPresent() ? INTENT_DUE_AT : Math.max(INTENT_DUE_AT + 1, isPresent() ? expiresAt : writtenAt);
+        long dueAt = isPresent() || !history.isEmpty() ? Math.min(expiresAt, history.dueAt()) : writtenAt;
+        return intent().isPresent() ? INTENT_DUE_AT : Math.max(INTENT_DUE_AT + 1, dueAt);
     }
 
     /** A value does not expire under an intent, because the transaction has seen it (T2). */

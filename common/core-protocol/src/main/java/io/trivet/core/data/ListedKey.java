@@ -3,7 +3,7 @@ package io.trivet.core.data;
 import java.util.Optional;
 
 /**
- * One key or folder of a listing. Deleted keys are not listed.
+ * One key or folder of a listing. Deleted keys are listed only on request.
  *
  * @param size the size of the value in bytes
  * @param value empty unless the request included values
@@ -23,7 +23,11 @@ public record ListedKey(
         return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Optional.empty(), KeyClock.NONE);
     }
 
-    /** Returns empty for a tombstone. */
+    public static ListedKey deleted(Bytes key, KeyState state) {
+return new ListedKey(key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), "", 0, Optional.empty(), KeyClock.NONE);
+}
+
+/** Returns empty for a tombstone. */
     public static Optional<ListedKey> of(Bytes key, Row row, boolean withValue) {
         KeyState state = row.state();
         return state.isPresent() ? Optional.of(of(key, state, state.content().length(), withValue)) : Optional.empty();
@@ -59,6 +63,9 @@ public record ListedKey(
     }
 
     public boolean isFolder() {
-        return version == 0;
-    }
+        return version == 0 && !isDeleted(); }
+
+public boolean isDeleted() {
+return version == 0 && !etag.equals(RowStamp.NONE);
+}
 }

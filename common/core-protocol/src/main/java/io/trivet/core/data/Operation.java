@@ -17,14 +17,15 @@ public record Operation(
         Precondition precondition,
         int fingerprint,
         int gateway,
-        OperationId answeredBelow) {
+        OperationId answeredBelow,
+        Author author) {
 
     public boolean isRead() {
         return action instanceof Action.Get;
     }
 
     public Operation withAction(Action other) {
-        return new Operation(id, key, other, precondition, fingerprint, gateway, answeredBelow);
+        return new Operation(id, key, other, precondition, fingerprint, gateway, answeredBelow, author);
     }
 
     /** The read or write to perform. */
@@ -34,6 +35,8 @@ public record Operation(
                     Action.Delete,
                     Action.Increment,
                     Action.Touch,
+                    Action.Revert,
+                    Action.Erase,
                     Action.OnLock,
                     Action.Causal,
                     Action.Merge,
@@ -47,16 +50,18 @@ public record Operation(
          * @param maxBytes if the value is larger, the leader returns only its size, so that the gateway can reserve
          *     memory first
          * @param evenIfDeleted whether the leader also returns the tombstone of a shared key, which has a clock
+         * @param withHistory whether the leader also returns the key's history, even with a tombstone
          */
-        record Get(int maxBytes, boolean evenIfDeleted) implements Operation.Action {
+        record Get(int maxBytes, boolean evenIfDeleted, boolean withHistory) implements Operation.Action {
             public static final int ANY_SIZE = 0;
+            public static final Get WITH_HISTORY = new Get(ANY_SIZE, false, true);
 
             public Get() {
                 this(ANY_SIZE);
             }
 
             public Get(int maxBytes) {
-                this(maxBytes, false);
+                this(maxBytes, false, false);
             }
 
             public boolean accepts(int size) {
@@ -97,6 +102,19 @@ public record Operation(
 
         /** Sets a new time to live, and keeps the value and its ETag. */
         record Touch(long ttlMillis) implements Operation.Action {}
+
+        /**
+         * Restores a version from the key's history.
+         *
+         * @param from the fencing number that the key must still have
+         * @param to the fencing number of the version
+         */
+        record Revert(long from, long to) implements Operation.Action {
+            public static final long TO_ABSENT = 0;
+        }
+
+        /** Removes all earlier versions from the key's history. */
+        record Erase() implements Operation.Action {}
 
         /** Changes the lock that is stored in the key. The client chooses a new lease id for each acquisition. */
         sealed interface OnLock extends Operation.Action {

@@ -13,11 +13,18 @@ import java.util.Optional;
  * @param fencingFloor every write gets a fencing number above it. A restore raises it. It is stored in the row's
  *     version field.
  * @param sites the plan and the receipts of a linked site; stored as the row's value, and empty without a plan
+ * @param historyRules the prefixes whose keys keep a history (H1); stored as the row's history
  */
 public record PurgeWatermark(
-        OperationId newestId, long fencingNumber, RowStamp highestStamp, long fencingFloor, Bytes sites) {
+        OperationId newestId,
+        long fencingNumber,
+        RowStamp highestStamp,
+        long fencingFloor,
+        Bytes sites,
+        Bytes historyRules) {
     public static final Bytes KEY = Bytes.EMPTY;
-    public static final PurgeWatermark NONE = new PurgeWatermark(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY);
+    public static final PurgeWatermark NONE =
+            new PurgeWatermark(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY, Bytes.EMPTY);
 
     public static PurgeWatermark of(Optional<Row> row) {
         return row.map(r -> new PurgeWatermark(
@@ -25,7 +32,8 @@ public record PurgeWatermark(
                         r.state().fencingNumber(),
                         r.state().etag(),
                         r.state().version() - 1,
-                        r.state().content() instanceof KeyState.Content.Value value ? value.bytes() : Bytes.EMPTY))
+                        r.state().content() instanceof KeyState.Content.Value value ? value.bytes() : Bytes.EMPTY,
+                        r.state().history().bytes()))
                 .orElse(NONE);
     }
 
@@ -37,7 +45,8 @@ public record PurgeWatermark(
                 Math.max(fencingNumber, state.fencingNumber()),
                 RowStamp.max(tombstone.stamp(), highestStamp),
                 fencingFloor,
-                sites);
+                sites,
+                historyRules);
     }
 
     /** Whether this row is a tombstone that may have been purged. Such a row holds nothing that could be lost. */
@@ -46,19 +55,25 @@ public record PurgeWatermark(
         // A linked site keeps the fencing numbers of some keys in its own field.
         return row.isTombstone()
                 && row.state().intent().isEmpty()
+                && row.state().history().isEmpty()
                 && equals(sites.isEmpty() ? raised : raised.withFencingNumber(fencingNumber));
     }
 
     public PurgeWatermark withFencingFloorAtLeast(long floor) {
-        return new PurgeWatermark(newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites);
+        return new PurgeWatermark(
+                newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites, historyRules);
     }
 
     public PurgeWatermark withFencingNumber(long other) {
-        return new PurgeWatermark(newestId, other, highestStamp, fencingFloor, sites);
+        return new PurgeWatermark(newestId, other, highestStamp, fencingFloor, sites, historyRules);
     }
 
     public PurgeWatermark withSites(Bytes other) {
-        return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, other);
+        return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, other, historyRules);
+    }
+
+    public PurgeWatermark withHistoryRules(Bytes other) {
+        return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, sites, other);
     }
 
     public KeyState toState(long wallClockMillis) {
@@ -69,7 +84,9 @@ public record PurgeWatermark(
                 KeyState.NEVER,
                 wallClockMillis,
                 KeyClock.of(fencingNumber),
-                RecentOperations.droppedUpTo(newestId));
+                RecentOperations.droppedUpTo(newestId),
+                IntentAndDecisions.NONE,
+                new StoredHistory(historyRules, KeyState.NEVER));
     }
 
     public KeyState absentKeyState() {

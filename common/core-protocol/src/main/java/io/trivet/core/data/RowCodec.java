@@ -19,7 +19,8 @@ public final class RowCodec {
     private static final int HAS_FENCING_NUMBER = 4;
     public static final int IS_SHARED = 8;
     private static final int HAS_TRANSACTIONS = 16;
-    private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | HAS_FENCING_NUMBER | IS_SHARED;
+    private static final int HAS_HISTORY = 32;
+    private static final int ROW_FLAGS = HAS_VALUE | ETAG_IS_STAMP | HAS_FENCING_NUMBER | IS_SHARED | HAS_HISTORY;
 
     // Recent operations
     /** The index is the code that databases store. Only append to this list. */
@@ -81,6 +82,7 @@ public final class RowCodec {
         out.writeByte((state.isPresent() ? HAS_VALUE : 0)
                 | (etagIsStamp ? ETAG_IS_STAMP : 0)
                 | clock
+                | (state.history().isEmpty() ? 0 : HAS_HISTORY)
                 | (hasTransactions ? HAS_TRANSACTIONS : 0));
         out.writeStamp(row.stamp());
         if (!etagIsStamp) {
@@ -98,6 +100,9 @@ public final class RowCodec {
             out.writeString(value.mediaType());
             out.writeBytes(value.bytes());
         }
+        if (!state.history().isEmpty()) {
+            state.history().write(out);
+        }
     }
 
     public static Row read(ByteReader in) {
@@ -106,7 +111,9 @@ public final class RowCodec {
 
     /** An intent within an intent could overflow the stack. */
     static Row readWithoutTransactions(ByteReader in) {
-        return read(in, in.readByte(ROW_FLAGS));
+        int flags = in.readByte(ROW_FLAGS);
+        require((flags & HAS_TRANSACTIONS) == 0, "an intent within an intent");
+        return read(in, flags);
     }
 
     private static Row read(ByteReader in, int flags) {
@@ -120,7 +127,10 @@ public final class RowCodec {
         IntentAndDecisions transactions =
                 (flags & HAS_TRANSACTIONS) != 0 ? readTransactions(in) : IntentAndDecisions.NONE;
         KeyState.Content content = (flags & HAS_VALUE) != 0 ? readValue(in) : KeyState.Content.TOMBSTONE;
-        return new Row(stamp, new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, transactions));
+        StoredHistory history = (flags & HAS_HISTORY) != 0 ? StoredHistory.read(in) : StoredHistory.NONE;
+        return new Row(
+                stamp,
+                new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, transactions, history));
     }
 
     private static void writeTransactions(ByteWriter out, IntentAndDecisions transactions) {

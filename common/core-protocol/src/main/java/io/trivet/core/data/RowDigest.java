@@ -24,6 +24,11 @@ public final class RowDigest {
         hash = add(hash, content(state.content(), seed));
         hash = add(hash, clock(state.clock(), seed));
         hash = add(hash, recent(state.recent(), seed));
+        if (!state.history().isEmpty()) {
+            hash = add(
+                    add(hash, bytes(state.history().bytes().array(), seed)),
+                    state.history().dueAt());
+        }
         return KeyHash.avalanche(
                 state.transactions().isEmpty() ? hash : add(hash, transactions(state.transactions(), seed)));
     }

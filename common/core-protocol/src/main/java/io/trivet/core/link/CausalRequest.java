@@ -59,7 +59,7 @@ public final class CausalRequest {
 
     private Future<Result> read(GatewayRequest request) {
         int maxBytes = ((Operation.Action.Get) request.action()).maxBytes();
-        return gateway.apply(request.withAction(new Operation.Action.Get(maxBytes, true)))
+        return gateway.apply(request.withAction(new Operation.Action.Get(maxBytes, true, false)))
                 .compose(result -> result instanceof GatewayResult.Found found
                         ? awaitCauses(found.row()).compose(arrived -> withToken(result))
                         : Future.succeededFuture(new Result(result, Optional.empty())));

@@ -22,11 +22,11 @@ import java.util.function.Function;
  * linearizable keys, so any node can continue the work of another.
  */
 public final class SiteRecords {
-    public static final Bytes ROUND = key("round");
+    public static final Bytes ROUND = SitePlan.reservedKey("round");
 
-    private static final Bytes OFFER = key("plan");
-    private static final Bytes REPORT = key("report");
-    private static final Bytes RESTORED = key("restored");
+    private static final Bytes OFFER = SitePlan.reservedKey("plan");
+    private static final Bytes REPORT = SitePlan.reservedKey("report");
+    private static final Bytes RESTORED = SitePlan.reservedKey("restored");
 
     /** A real site accepts no pull with larger cursors. */
     private static final int MAX_PROGRESS_BYTES = 2 << 20;
@@ -38,12 +38,6 @@ public final class SiteRecords {
 
     public SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gateway) {
         this.gateway = gateway;
-    }
-
-    private static Bytes key(String name) {
-        byte[] bytes = Bytes.utf8(" " + name).array();
-        bytes[0] = SitePlan.RESERVED.array()[0];
-        return Bytes.of(bytes);
     }
 
     public Future<Stored<SiteOffer>> offer() {
@@ -100,7 +94,7 @@ public final class SiteRecords {
 
     /** A site that joins again must not trust the progress of its earlier life (L10). */
     public static Bytes linkKey(SiteId source, SiteId self) {
-        return key("link/" + source + "/" + self);
+        return SitePlan.reservedKey("link/" + source + "/" + self);
     }
 
     /** Fails unless the row is now part of the key's state. */

@@ -132,10 +132,12 @@ public final class LaneKeyListing {
             } else if (replaced.containsKey(key)) {
                 return Future.succeededFuture(replaced.get(key));
             }
+            Operation.Action get =
+                    request.span().withDeleted() ? Operation.Action.Get.WITH_HISTORY : new Operation.Action.Get();
             return leaders.leaderOf(lane.map().orElseThrow().partitionOf(key.array()))
-                    .execute(key, new Operation.Action.Get(), scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
+                    .execute(key, get, scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
                     .compose(LaneKeyListing::rowOf)
-                    .map(found -> found.flatMap(row -> ListedKey.of(key, row, request.includeValues())))
+                    .map(found -> found.flatMap(row -> request.span().itemOf(key, row, request.includeValues())))
                     .map(present -> replaced.getOrDefault(key, present));
         }
     }

@@ -1,5 +1,6 @@
 package io.trivet.core.routing;
 
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -20,7 +21,8 @@ public record GatewayRequest(
         int fingerprint,
         long timeoutMillis,
         Optional<OperationId> id,
-        RequestTimeline timeline) {
+        RequestTimeline timeline,
+        Author author) {
     public static final long DEFAULT_TIMEOUT = 0;
 
     public GatewayRequest {
@@ -31,31 +33,43 @@ public record GatewayRequest(
 
     public static GatewayRequest of(Bytes key, Operation.Action action) {
         return new GatewayRequest(
-                key, action, Precondition.NONE, 0, DEFAULT_TIMEOUT, Optional.empty(), RequestTimeline.NONE);
+                key,
+                action,
+                Precondition.NONE,
+                0,
+                DEFAULT_TIMEOUT,
+                Optional.empty(),
+                RequestTimeline.NONE,
+                Author.UNKNOWN);
     }
 
     public GatewayRequest withAction(Operation.Action other) {
-        return new GatewayRequest(key, other, condition, fingerprint, timeoutMillis, id, timeline);
+        return new GatewayRequest(key, other, condition, fingerprint, timeoutMillis, id, timeline, author);
     }
 
     public GatewayRequest withCondition(Precondition other) {
-        return new GatewayRequest(key, action, other, fingerprint, timeoutMillis, id, timeline);
+        return new GatewayRequest(key, action, other, fingerprint, timeoutMillis, id, timeline, author);
     }
 
     public GatewayRequest withFingerprint(int other) {
-        return new GatewayRequest(key, action, condition, other, timeoutMillis, id, timeline);
+        return new GatewayRequest(key, action, condition, other, timeoutMillis, id, timeline, author);
     }
 
     public GatewayRequest withTimeoutMillis(long millis) {
-        return new GatewayRequest(key, action, condition, fingerprint, millis, id, timeline);
+        return new GatewayRequest(key, action, condition, fingerprint, millis, id, timeline, author);
     }
 
     public GatewayRequest withId(OperationId clientId) {
-        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId), timeline);
+        return new GatewayRequest(
+                key, action, condition, fingerprint, timeoutMillis, Optional.of(clientId), timeline, author);
     }
 
     public GatewayRequest withTimeline(RequestTimeline other) {
-        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, id, other);
+        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, id, other, author);
+    }
+
+    public GatewayRequest withAuthor(Author other) {
+        return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, id, timeline, other);
     }
 
     long timeoutOr(long defaultTimeout) {

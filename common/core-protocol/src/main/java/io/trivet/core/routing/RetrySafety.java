@@ -1,9 +1,11 @@
 package io.trivet.core.routing;
 
 import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.topology.ClusterMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +72,10 @@ final class RetrySafety {
                 operation.condition(),
                 operation.fingerprint(),
                 gateway.number,
-                gateway.oldestPendingId());
+                gateway.oldestPendingId(),
+                gateway.maps.newest().filter(ClusterMap::hasThirdVersion).isPresent()
+                        ? operation.author()
+                        : Author.UNKNOWN);
         return new OperationRequest(
                 partition, payload, attempt.mayBeDuplicate(), attempt.failover(), deadline, attempt.mapVersion());
     }

@@ -135,6 +135,12 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
         return site.joinedIn() <= version && !sites.containsKey(site);
     }
 
+    public static Bytes reservedKey(String name) {
+        byte[] bytes = Bytes.utf8(" " + name).array();
+        bytes[0] = RESERVED.array()[0];
+        return Bytes.of(bytes);
+    }
+
     /** Whether Trivet keeps the key for itself. Lists, watches, backups and links skip such keys. */
     public static boolean isInternal(Bytes key) {
         return key.equals(PurgeWatermark.KEY) || key.startsWith(RESERVED);

@@ -3,6 +3,7 @@ package io.trivet.core.transaction;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.protocol.StepReply.Observed;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -26,6 +27,7 @@ final class StepSender {
     private final TransactionRequest request;
     private final long deadlineMillis;
     private final boolean hasClientId;
+    private final Author author;
     private final Map<Bytes, Integer> storedSizes = new HashMap<>();
     private Optional<OperationId> id;
 
@@ -56,6 +58,9 @@ final class StepSender {
         this.deadlineMillis = gateway.nowMillis() + request.timeoutMillis();
         this.id = request.id().filter(any -> !request.isReadOnly());
         this.hasClientId = id.isPresent();
+        long writes =
+                request.operations().stream().filter(item -> !item.isRead()).count();
+        this.author = new Author(request.user(), (int) writes);
     }
 
     /** Fails with an {@link UnservedException}. Without a client's id, the first answered step gives the id. */
@@ -67,7 +72,8 @@ final class StepSender {
                 request.fingerprint(),
                 Math.max(1, deadlineMillis - gateway.nowMillis()),
                 id,
-                request.timeline());
+                request.timeline(),
+                author);
         boolean commit = step instanceof TransactionStep.Decide decide && decide.isCommit();
         return gateway.submit(operation).compose(result -> {
             if (!(result instanceof GatewayResult.Served)) {

@@ -103,6 +103,8 @@ final class TransactionPlan {
                     case NOT_A_NUMBER -> Stream.of(new Decision(Decision.Kind.NOT_A_NUMBER, write.getValue()));
                     case LIMIT_EXCEEDED -> Stream.of(new Decision(Decision.Kind.LIMIT_EXCEEDED, write.getValue()));
                     case NOT_AT_HOME -> Stream.of(new Decision(Decision.Kind.NOT_AT_HOME, write.getValue()));
+                    case PRECONDITION_FAILED ->
+                        Stream.of(new Decision(Decision.Kind.REVERT_DECLINED, write.getValue()));
                     default -> Stream.<Decision>empty();
                 })
                 .min(Comparator.comparingInt(Decision::index));

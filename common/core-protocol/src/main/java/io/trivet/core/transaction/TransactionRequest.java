@@ -27,7 +27,8 @@ public record TransactionRequest(
         int fingerprint,
         long timeoutMillis,
         Optional<OperationId> id,
-        RequestTimeline timeline) {
+        RequestTimeline timeline,
+        String user) {
     /** The limit for the conditions, and for the different keys of conditions and operations together. */
     public static final int MAX_KEYS = 128;
 
@@ -47,7 +48,7 @@ public record TransactionRequest(
 
     public TransactionRequest withLimits(int readBytes, StoredLimit storedBytes, long millis) {
         return new TransactionRequest(
-                conditions, operations, readBytes, storedBytes, fingerprint, millis, id, timeline);
+                conditions, operations, readBytes, storedBytes, fingerprint, millis, id, timeline, user);
     }
 
     /** A get, put, delete or increment. */

@@ -11,7 +11,7 @@ class PurgeWatermarkTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
     private static final KeyClock CLOCK = KeyClock.of(2);
     private static final PurgeWatermark WATERMARK =
-            new PurgeWatermark(ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"));
+            new PurgeWatermark(ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"), Bytes.EMPTY);
     private static final RowStamp STAMP = new RowStamp(Ballot.of(1, 2, 3), 4);
 
     private static Row tombstone(RecentOperations recent, KeyClock clock) {

@@ -11,6 +11,11 @@ import static io.trivet.fixture.FixedValues.TOMBSTONE;
 import static io.trivet.fixture.FixedValues.reply;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.core.history.HistoryEntry;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.HistoryRules;
+import io.trivet.core.history.VersionList;
+import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -38,15 +43,44 @@ final class RowFormatTest {
                         row -> StoredDecision.of(
                                 row.state().recent().operations().get(0).reply())),
                 "decision",
-                Decision.Kind.values(),
+                FixedValues.firstDecisionKinds(),
                 kind -> new StoredDecision(STAMP, new Decision(kind, 4)));
         file.add(
                 through(
                         watermark -> new Row(STAMP, watermark.toState(TIME)),
                         row -> PurgeWatermark.of(Optional.of(row))),
                 "watermark",
-                new PurgeWatermark(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites")));
+                new PurgeWatermark(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites"), Bytes.EMPTY));
         file.verify(Row.class);
+    }
+
+    @Test
+    void histories() throws IOException {
+        SampleFile file = new SampleFile(3, "rows");
+        HistoryRule rule = new HistoryRule(KEY, 10, 60_000, TIME, 30_000);
+        file.addEach(
+                through(
+                        versions -> new Row(STAMP, ROW.state().withHistory(versions.toStored())),
+                        row -> VersionList.of(row.state(), rule, 0)),
+                "history",
+                HistoryEntry.Kind.values(),
+                kind -> new VersionList(
+                        rule,
+                        List.of(
+                                HistoryEntry.of(kind, new Author("ann", 2), Optional.of(OPERATION), ROW.state()),
+                                HistoryEntry.withoutAuthor(HistoryEntry.Kind.PUT, ROW.state()))));
+        file.add(
+                through(
+                        rules -> new Row(
+                                STAMP, rules.installIn(PurgeWatermark.NONE).toState(TIME)),
+                        row -> HistoryRules.decode(
+                                PurgeWatermark.of(Optional.of(row)).historyRules())),
+                "history-rules",
+                new HistoryRules(7, List.of(rule)));
+        file.addResult(
+                "digest.history",
+                digest(KEY, new Row(STAMP, ROW.state().withHistory(new StoredHistory(KEY, TIME))), 0));
+        file.verify();
     }
 
     private static <T> SampleFormat<T> through(Function<T, Row> toRow, Function<Row, T> fromRow) {
@@ -60,7 +94,7 @@ final class RowFormatTest {
 
     /** A later release can use these flags for new fields. */
     @ParameterizedTest
-    @ValueSource(ints = {0x20, 0x40, 0x80})
+    @ValueSource(ints = {0x40, 0x80})
     void rejectsUnusedFlags(int flag) {
         byte[] bytes = RowCodec.pack(ROW);
         bytes[0] |= (byte) flag;

@@ -186,8 +186,8 @@ public class RowSamples {
                 () -> new TransactionStep.Inspect(query(key), random.nextBoolean()),
                 () -> new TransactionStep.Decide(stamp(), optional(this::decision), listOf(2, this::intentName)),
                 () -> new TransactionStep.Resolve(stamp(), random.nextBoolean()),
-                Operation.Action.Get::new,
-                () -> new Operation.Action.Get(random.nextInt(100), true),
+                Operation.Action.Get::new, Operation.Action.Erase::new, () -> Operation.Action.Get.WITH_HISTORY,
+                () -> new Operation.Action.Get(random.nextInt(100), true, false),
                 () -> new Operation.Action.Causal(new Operation.Action.Put(bytes(), text(), number()), number()),
                 () -> new Operation.Action.Merge(bytes()),
                 () -> new Operation.Action.Put(bytes(), text(), number()),
@@ -198,7 +198,7 @@ public class RowSamples {
                 () -> new Operation.Action.Renew(uuid()),
                 () -> new Operation.Action.Release(uuid()),
                 () -> new Operation.Action.Abandon(uuid(), number()),
-                () -> new Operation.Action.Touch(number()));
+                () -> new Operation.Action.Revert(number(), number()), () -> new Operation.Action.Touch(number()));
     }
 
     public List<Supplier<? extends Match>> matches() {
@@ -213,6 +213,7 @@ public class RowSamples {
 
     public Operation operation() {
         Bytes key = bytes();
-        return new Operation(id(), key, oneOf(actions(key)), condition(), random.nextInt(), random.nextInt(), id());
+        return new Operation(
+                id(), key, oneOf(actions(key)), condition(), random.nextInt(), random.nextInt(), id(), Author.UNKNOWN);
     }
 }

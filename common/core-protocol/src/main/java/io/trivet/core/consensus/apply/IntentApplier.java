@@ -14,6 +14,7 @@ import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.StoredDecision;
+import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.TransactionStep.Decide;
 import io.trivet.core.data.TransactionStep.Inspect;
@@ -179,7 +180,7 @@ public final class IntentApplier {
                 .findFirst()
                 .orElse(Observed.NO_FAILURE);
         int size = state.content().length();
-        Optional<Row> row = OperationOutcome.Found.of(state.etag(), state)
+        Optional<Row> row = OperationOutcome.Found.of(state.etag(), state.withHistory(StoredHistory.NONE))
                 .row()
                 .filter(any -> state.isPresent() && size <= query.maxValueBytes());
         return new Observed(state.fencingNumber(), failed, size, row, intent, reply);

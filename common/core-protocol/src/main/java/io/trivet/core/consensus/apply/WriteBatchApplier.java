@@ -12,8 +12,11 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.VersionList;
 import io.trivet.core.lock.LockChange;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
@@ -22,6 +25,7 @@ import io.trivet.core.sharing.SharedRow;
 import io.trivet.core.topology.DiskLevel;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Applies the waiting writes of one key in memory, so that only the final row needs to be replicated. The caller must
@@ -38,6 +42,7 @@ public final class WriteBatchApplier {
     private int changes;
     private Optional<SharedKeyRules> shared = Optional.empty();
     private DiskLevel disks = DiskLevel.OK;
+    private HistoryRecorder history = HistoryRecorder.NONE;
     private boolean tentative;
     private long causalRound;
 
@@ -62,6 +67,11 @@ public final class WriteBatchApplier {
         shared = Optional.of(key);
     }
 
+    /** Makes the batch record its writes in the key's history. Call this after {@link #limitGrowth}. */
+    public void keepHistory(HistoryRule rule) {
+        history = new HistoryRecorder(Optional.of(rule), disks, wallClockMillis);
+    }
+
     /** Makes the batch refuse the writes for which disks of this level have no room. */
     public void limitGrowth(DiskLevel level) {
         disks = level;
@@ -76,13 +86,24 @@ public final class WriteBatchApplier {
         return shared.filter(SharedKeyRules::isBecomingHome).isPresent();
     }
 
-    /** Deletes an expired value. Call this before applying any operation. */
+    /** Deletes an expired value, and versions that are too old. Call this before applying any operation. */
     public void expireIfDue() {
         if (shared.isPresent()) {
             shared.get().expire(state, wallClockMillis).ifPresent(this::store);
         } else if (state.isExpired(wallClockMillis)) {
+            KeyState before = state;
             write(KeyState.Content.TOMBSTONE, 0, KeyState.NEVER);
+            state = state.withHistory(history.afterExpiry(before, state));
         }
+        // A further step after an expiry would make watches take it for a delete.
+        if (state.history().dueAt() <= wallClockMillis && !hasChanges() && disks != DiskLevel.EXHAUSTED) {
+            changeHistory(UnaryOperator.identity());
+        }
+    }
+
+    private void changeHistory(UnaryOperator<VersionList> change) {
+        state = state.withHistory(history.change(state, change));
+        keepValue();
     }
 
     public OperationOutcome apply(Operation operation, boolean mayBeDuplicate) {
@@ -94,6 +115,10 @@ public final class WriteBatchApplier {
             return decidedById.get();
         }
         Operation.Action action = operation.action();
+        if (action instanceof Operation.Action.Erase) {
+            changeHistory(VersionList::erased);
+            return record(operation, reply(Kind.TOUCHED, 0));
+        }
         causalRound = 0;
         if (action instanceof Operation.Action.Causal causal) {
             action = causal.write();
@@ -104,13 +129,21 @@ public final class WriteBatchApplier {
                     ? OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED)
                     : decline(operation, mayBeDuplicate, Kind.NOT_AT_HOME);
         }
-        if (GrowthRule.refuses(disks, action, state)) {
+        Optional<Operation.Action> write = history.resolve(action, state);
+        if (write.isEmpty()) {
+            return decline(operation, mayBeDuplicate, Kind.PRECONDITION_FAILED);
+        }
+        if (GrowthRule.refuses(disks, write.get(), state, history.rule().isPresent())) {
             return OperationOutcome.Rejected.DISK_FULL;
         }
         Optional<Kind> failure = operation.precondition().check(state);
-        return failure.isPresent()
-                ? decline(operation, mayBeDuplicate, failure.get())
-                : applyAction(operation, mayBeDuplicate, action);
+        if (failure.isPresent()) {
+            return decline(operation, mayBeDuplicate, failure.get());
+        }
+        KeyState before = state;
+        OperationOutcome outcome = applyAction(operation, mayBeDuplicate, write.get());
+        state = state.withHistory(history.afterOperation(before, state, operation, action));
+        return outcome;
     }
 
     /** Repeating a merge changes nothing, so the row need not remember it. */
@@ -286,7 +319,15 @@ public final class WriteBatchApplier {
     private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt, KeyClock clock) {
         changes++;
         state = new KeyState(
-                content, etag, version, expiresAt, wallClockMillis, clock, state.recent(), state.transactions());
+                content,
+                etag,
+                version,
+                expiresAt,
+                wallClockMillis,
+                clock,
+                state.recent(),
+                state.transactions(),
+                StoredHistory.NONE);
     }
 
     private long nextFencingNumber() {
@@ -321,6 +362,8 @@ public final class WriteBatchApplier {
                 settings, wallClockMillis, ballot, stepBefore + changes, state.withoutRecentOperations(), fencingFloor);
         next.shared = shared;
         next.disks = disks;
+        next.history = history;
+        next.state = next.state.withHistory(state.history());
         next.tentative = true;
         return next;
     }
@@ -333,7 +376,9 @@ public final class WriteBatchApplier {
     /** Takes over the result of a {@link #tentative} batch. */
     void adopt(KeyState next) {
         next.recent().operations().forEach(idempotency::record);
-        state = next.withRecentOperations(state.recent()).withTransactions(state.transactions());
+        state = next.withRecentOperations(state.recent())
+                .withTransactions(state.transactions())
+                .withHistory(history.afterCommit(state, next));
     }
 
     public boolean hasChanges() {

@@ -106,6 +106,13 @@ public final class KeyCache implements KeyQueue.Cache {
         return get(PurgeWatermark.KEY).raiseWatermark(raise);
     }
 
+    /** Succeeds once each key has finished the tasks that it has now. It delays no other work. */
+    public Future<Void> awaitRunningTasks() {
+        List<KeyQueue> busy =
+                queues.values().stream().filter(KeyQueue::hasTasks).toList();
+        return FutureSequence.forEachConcurrently(busy, queue -> queue.enqueue(Future::succeededFuture));
+    }
+
     /** A key that is still busy when its probation ends stays in the cache. */
     private void startProbation(KeyQueue queue) {
         int limit = limits.keys() / PROBATION_DIVISOR;

@@ -21,6 +21,9 @@ import java.util.function.Consumer;
 
 /** Acts for one ballot: collects promises (Paxos phase one), sends requests and handles refusals. */
 public final class Proposer {
+
+/** A history without earlier versions has only the facts about the last change. */
+private static final int MAX_ERASED_HISTORY_BYTES = 512;
     private static final ConsensusException REFUSED =
             new ConsensusException("the replica refused the request, or the ballot is no longer in use");
 
@@ -90,7 +93,8 @@ public final class Proposer {
 
     private static boolean takesSpace(Row.Entry entry) {
         KeyState state = entry.row().state();
-        return (state.isPresent() || state.intent().isPresent()) && !SitePlan.isInternal(entry.key());
+        boolean keepsValues = state.history().bytes().length() > MAX_ERASED_HISTORY_BYTES;
+return (state.isPresent() || state.intent().isPresent() || keepsValues) && !SitePlan.isInternal(entry.key());
     }
 
     public QuorumSpace space() {

@@ -107,7 +107,7 @@ final class AcceptRound {
             queue.chosenRow().onLocalAccept(row, storedNow);
         }
         if (!isChosen() && proposer.isQuorum(stored)) {
-            if (!queue.chosenRow().differsOnlyInIntent(row.state())) {
+            if (!queue.chosenRow().hasNoVisibleChange(row.state())) {
                 leadership.env().listener().onChosen(proposer.partition(), proposer.ballot(), queue.key(), row);
             }
             sent.observers().onReplacing(queue.key(), row);

@@ -91,9 +91,10 @@ public final class ChosenRow {
         return known && !isExpired() && intent().isEmpty();
     }
 
-    /** Whether the next row only writes, commits or drops an intent. */
-    boolean differsOnlyInIntent(KeyState next) {
-        if (!known || intent().isEmpty() && next.intent().isEmpty()) {
+    /** Whether the next row only writes, commits or drops an intent, or only drops earlier versions. */
+    boolean hasNoVisibleChange(KeyState next) {
+        boolean sameHistory = row.isEmpty() || row.get().state().history().equals(next.history());
+        if (!known || intent().isEmpty() && next.intent().isEmpty() && sameHistory) {
             return false;
         }
         KeyState before = state(PurgeWatermark.NONE);

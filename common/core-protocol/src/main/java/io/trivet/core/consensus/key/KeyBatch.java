@@ -52,7 +52,10 @@ final class KeyBatch {
         if (!SitePlan.isInternal(key)) {
             writes.limitGrowth(leadership.proposer().space().level());
         }
-        this.watermark = watermark;
+        if (shared.isEmpty()) {
+context.historyRules().of(watermark).covering(key).ifPresent(writes::keepHistory);
+}
+this.watermark = watermark;
         this.memory = context.memory();
         this.stateForReads = writes.state();
     }

@@ -8,6 +8,7 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.StoredHistory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -84,10 +85,13 @@ public final class PendingOperation {
         if (outcome instanceof OperationOutcome.Found found
                 && found.row().isPresent()
                 && request.operation().action() instanceof Operation.Action.Get get) {
-            if (found.row().get().isTombstone() && !get.evenIfDeleted()) {
+            KeyState state = found.row().get().state();
+            if (!state.history().isEmpty() && !get.withHistory()) {
+                return limitToRequest(
+                        OperationOutcome.Found.of(found.row().get().stamp(), state.withHistory(StoredHistory.NONE)));
+            } else if (!state.isPresent() && !get.evenIfDeleted() && !get.withHistory()) {
                 return new OperationOutcome.Found(Optional.empty());
             }
-            KeyState state = found.row().get().state();
             int size = state.content().length() + state.clock().shared().length();
             return get.accepts(size) ? outcome : new OperationOutcome.TooLarge(size);
         }

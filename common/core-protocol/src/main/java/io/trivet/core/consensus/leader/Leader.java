@@ -16,12 +16,14 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.consensus.tracking.SentRows;
 import io.trivet.core.consensus.tracking.WriteObservers;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.sharing.SharingCache;
 import io.trivet.core.topology.PartitionConfig;
@@ -48,7 +50,15 @@ public final class Leader {
         this.intents = new IntentResolver(leadership, this::execute);
         FinishedOperations finished = new FinishedOperations();
         KeyContext keys = new KeyContext(
-                leadership, confirmation, sent, intents, finished, sharing, lane.largeLocks(), lane.cacheBudget());
+                leadership,
+                confirmation,
+                sent,
+                intents,
+                finished,
+                sharing,
+                new HistoryRules.Cache(),
+                lane.largeLocks(),
+                lane.cacheBudget());
         this.cache = new KeyCache(keys, lane.cacheBudget(), lane.packedRows());
         this.intake = new OperationIntake(leadership, cache, finished);
         this.scans = lane.scans();
@@ -89,7 +99,7 @@ public final class Leader {
     }
 
     private static Operation ownOperation(Bytes key, Operation.Action action) {
-        return new Operation(OperationId.NONE, key, action, Precondition.NONE, 0, 0, OperationId.NONE);
+        return new Operation(OperationId.NONE, key, action, Precondition.NONE, 0, 0, OperationId.NONE, Author.UNKNOWN);
     }
 
     public Future<ScrubProgress> scrubNow(Bytes from, boolean resolvesDoubts) {

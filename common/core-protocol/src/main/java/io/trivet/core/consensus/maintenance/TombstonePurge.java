@@ -72,8 +72,9 @@ final class TombstonePurge {
         return queue.enqueue(() -> queue.ensureKnown()
                 .compose(known ->
                         isStillPurgeable() ? cache.watermark() : postpone("the row or ballot does not allow it"))
-                .compose(watermark ->
-                        isNeededBySites(watermark) ? postpone("other sites may lack it") : readAllReplicas(true))
+                .compose(watermark -> isStillNeeded(watermark)
+                        ? postpone("it has a history, or other sites may lack it")
+                        : readAllReplicas(true))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
                 .compose(raised -> purge()));
     }
@@ -86,8 +87,13 @@ final class TombstonePurge {
         return same && !proposer.hasEnded() && isAllowed(leadership.ballot(), sentKeys, queue.key(), stamp);
     }
 
-    private boolean isNeededBySites(PurgeWatermark watermark) {
+    private boolean isStillNeeded(PurgeWatermark watermark) {
         Row tombstone = chosenRow.row().orElseThrow();
+        if (!tombstone.state().history().isEmpty()) {
+            // Only the oldest version is due. The purge must wait until batches have dropped all of them (H6).
+            queue.expire();
+            return true;
+        }
         Optional<SharedKeyRules> shared = sharingCache.of(watermark).flatMap(sharing -> sharing.key(queue.key()));
         // A site that has become the home must remove the expired version that it has hidden.
         if (shared.flatMap(key -> key.expire(tombstone.state(), leadership.wallClockMillis()))

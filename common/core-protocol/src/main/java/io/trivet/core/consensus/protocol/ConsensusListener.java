@@ -23,7 +23,7 @@ public interface ConsensusListener {
     /** The leader will base its reads and writes of the key on this row. Empty means that the key has no row. */
     default void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {}
 
-    /** A quorum has stored the row. A row that only changes an intent is left out, because no client can see it. */
+    /** A quorum has stored the row. Watches need no row that only changes an intent or a history, so it is left out. */
     default void onChosen(int partition, Ballot ballot, Bytes key, Row row) {}
 
     /** An intent has outlasted its patience, so its leader tries to end it. The gateway is slow or has died. */

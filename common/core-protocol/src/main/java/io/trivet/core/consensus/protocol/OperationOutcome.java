@@ -20,10 +20,13 @@ public sealed interface OperationOutcome
 
     /** The read succeeded. The row comes without its recent operations, and is empty if the key is absent. */
     record Found(Optional<Row> row) implements OperationOutcome {
-        /** Includes the tombstone of a shared key. Only reads that ask for it may get it. */
+        /** Includes the history, and the tombstone of a shared key. Only reads that ask for them may get them. */
         public static Found of(RowStamp stamp, KeyState state) {
-            boolean known = state.isPresent() || !state.clock().shared().isEmpty();
-            return new Found(known ? Optional.of(new Row(stamp, state.withoutRecentOperations())) : Optional.empty());
+            boolean known = state.isPresent()
+                    || !state.clock().shared().isEmpty()
+                    || !state.history().isEmpty();
+            KeyState shown = state.withoutRecentOperations().withHistory(state.history());
+            return new Found(known ? Optional.of(new Row(stamp, shown)) : Optional.empty());
         }
     }
 

@@ -42,7 +42,7 @@ class GrowthRuleTest {
         for (DiskLevel level : DiskLevel.values()) {
             assertEquals(
                     refusedFrom != null && level.isAtLeast(refusedFrom),
-                    GrowthRule.refuses(level, action, key.row().state()),
+                    GrowthRule.refuses(level, action, key.row().state(), false),
                     level.name());
         }
     }

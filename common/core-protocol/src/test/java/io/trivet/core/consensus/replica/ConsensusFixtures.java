@@ -8,6 +8,7 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation;
@@ -42,7 +43,7 @@ public final class ConsensusFixtures {
     /** Operations with equal actions and preconditions get the same fingerprint. */
     public static Operation operation(OperationId id, String key, Operation.Action action, Precondition condition) {
         int fingerprint = 31 * action.hashCode() + condition.hashCode();
-        return new Operation(id, Bytes.utf8(key), action, condition, fingerprint, 9, OperationId.NONE);
+        return new Operation(id, Bytes.utf8(key), action, condition, fingerprint, 9, OperationId.NONE, Author.UNKNOWN);
     }
 
     public static ClusterMap map(int preferredLeader) {

@@ -151,7 +151,7 @@ public final class InMemoryRows {
                 .flatMap(partition -> entries(partition).stream())
                 .filter(entry -> span.contains(entry.key()))
                 .sorted(Comparator.comparing(Row.Entry::key, span.order()))
-                .flatMap(entry -> ListedKey.of(entry.key(), entry.row(), valueBytes > 0).stream())
+                .flatMap(entry -> span.itemOf(entry.key(), entry.row(), valueBytes > 0).stream())
                 .toList();
         int count = 0;
         for (long bytes = 0; count < Math.min(limit, all.size()) && (valueBytes == 0 || bytes < valueBytes); count++) {

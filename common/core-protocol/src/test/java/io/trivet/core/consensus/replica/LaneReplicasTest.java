@@ -17,6 +17,7 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
@@ -332,7 +333,8 @@ class LaneReplicasTest {
                 Precondition.NONE,
                 0,
                 gateway,
-                ConsensusFixtures.id(id));
+                ConsensusFixtures.id(id),
+                Author.UNKNOWN);
         Future<OperationResponse> response =
                 cluster.replica().execute(new OperationRequest(P, operation, false, false, Long.MAX_VALUE, 1));
         cluster.scheduler.advance(10);

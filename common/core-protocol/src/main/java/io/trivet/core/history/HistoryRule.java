@@ -1,0 +1,29 @@
+package io.trivet.core.history;
+
+import io.trivet.core.data.Bytes;
+
+/**
+ * Makes the keys of a prefix keep their earlier versions.
+ *
+ * @param versions the limit for the earlier versions of each key
+ * @param ageMillis how long a version is kept after it was replaced
+ * @param since no history is known to be complete before this wall-clock time
+ * @param enforcedAgeMillis the age that all partitions are known to follow. It is 0 until all have a new rule (H2).
+ */
+public record HistoryRule(Bytes prefix, int versions, long ageMillis, long since, long enforcedAgeMillis) {
+    public static final int MAX_VERSIONS = 100;
+
+    /** Returns the earliest time for an undo. A key without a history has not changed since then. */
+    public long earliest(long wallClockMillis) {
+        return Math.max(since, wallClockMillis - enforcedAgeMillis);
+    }
+
+    /** Call this once all partitions follow the rule. A longer age does not bring dropped versions back. */
+    public HistoryRule enforcedAt(long wallClockMillis) {
+        return new HistoryRule(prefix, versions, ageMillis, earliest(wallClockMillis), ageMillis);
+    }
+
+    public static boolean overlap(Bytes prefix, Bytes other) {
+        return prefix.startsWith(other) || other.startsWith(prefix);
+    }
+}

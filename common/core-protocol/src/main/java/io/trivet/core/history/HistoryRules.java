@@ -1,0 +1,97 @@
+package io.trivet.core.history;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PurgeWatermark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All history rules of the cluster. Their prefixes do not overlap. Each partition has a copy in its purge watermark.
+ *
+ * @param version grows with each change, so that a late message cannot bring older rules back (H3)
+ */
+public record HistoryRules(long version, List<HistoryRule> all) {
+    public static final HistoryRules NONE = new HistoryRules(0, List.of());
+
+    /** Each write compares its key with all rules. */
+    public static final int MAX_RULES = 64;
+
+    /** Decodes the rules of one leader only when they have changed, because every write needs them. */
+    public static final class Cache {
+        private Bytes encoded = Bytes.EMPTY;
+        private HistoryRules decoded = NONE;
+
+        public HistoryRules of(PurgeWatermark watermark) {
+            if (!watermark.historyRules().equals(encoded)) {
+                decoded = decode(watermark.historyRules());
+                encoded = watermark.historyRules();
+            }
+            return decoded;
+        }
+    }
+
+    public Optional<HistoryRule> covering(Bytes key) {
+        for (HistoryRule rule : all) {
+            if (key.startsWith(rule.prefix())) {
+                return Optional.of(rule);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Optional<HistoryRule> overlapping(Bytes prefix) {
+        return all.stream()
+                .filter(rule -> HistoryRule.overlap(rule.prefix(), prefix))
+                .findFirst();
+    }
+
+    public List<HistoryRule> without(Bytes prefix) {
+        return all.stream().filter(rule -> !rule.prefix().equals(prefix)).toList();
+    }
+
+    /** Adds a rule, or changes its limits. No other rule may overlap the prefix. */
+    public List<HistoryRule> with(Bytes prefix, int versions, long ageMillis) {
+        HistoryRule old = covering(prefix).orElse(new HistoryRule(prefix, 0, 0, 0, 0));
+        long enforcedAgeMillis = Math.min(old.enforcedAgeMillis(), ageMillis);
+        List<HistoryRule> rules = new ArrayList<>(without(prefix));
+        rules.add(new HistoryRule(prefix, versions, ageMillis, old.since(), enforcedAgeMillis));
+        return rules;
+    }
+
+    public PurgeWatermark installIn(PurgeWatermark watermark) {
+        return version > decode(watermark.historyRules()).version ? watermark.withHistoryRules(encode()) : watermark;
+    }
+
+    public Bytes encode() {
+        ByteWriter out = new ByteWriter();
+        out.writeVarint(version);
+        out.writeList(all, (to, rule) -> {
+            to.writeBytes(rule.prefix());
+            to.writeVarint(rule.versions());
+            to.writeVarint(rule.ageMillis());
+            to.writeVarint(rule.since());
+            to.writeVarint(rule.enforcedAgeMillis());
+        });
+        return Bytes.of(out.toByteArray());
+    }
+
+    public static HistoryRules decode(Bytes bytes) {
+        ByteReader in = new ByteReader(bytes.array());
+        HistoryRules rules =
+                bytes.isEmpty() ? NONE : new HistoryRules(in.readVarint(), in.readList(1, HistoryRules::readRule));
+        in.requireEnd();
+        return rules;
+    }
+
+    private static HistoryRule readRule(ByteReader in) {
+        return new HistoryRule(
+                in.readBytes(),
+                in.readVarint(HistoryRule.MAX_VERSIONS),
+                in.readVarint(),
+                in.readVarint(),
+                in.readVarint());
+    }
+}

@@ -1,0 +1,109 @@
+package io.trivet.core.history;
+
+import io.trivet.core.data.ByteReader;
+import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.StoredHistory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The history of one key, within the limits of its rule. It has no gaps, and ends with the present state.
+ *
+ * @param entries the oldest first. A key without a recorded change has one entry, of the kind {@code EARLIER}.
+ */
+public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
+    /** Each write replicates the history again. So it may cost no more than a value that counts as small. */
+    public static final int MAX_BYTES = KeyState.Content.LARGE_BYTES;
+
+    private static final int SWEEPS_PER_AGE = 16;
+    private static final long MAX_SWEEP_STEP_MILLIS = 3_600_000;
+
+    public static VersionList of(KeyState state, HistoryRule rule, long wallClockMillis) {
+        List<HistoryEntry> entries = new ArrayList<>();
+        if (!state.history().isEmpty()) {
+            entries.addAll(new ByteReader(state.history().bytes().array()).readList(1, HistoryEntry::read));
+            // Only the row has the present value, and the effect of later touches.
+            entries.add(entries.remove(entries.size() - 1).withState(state));
+        }
+        while (!entries.isEmpty()
+                && (areTooMany(entries, rule) || oldestEndsAt(entries, rule) <= wallClockMillis)) {
+            entries.remove(0);
+        }
+        return new VersionList(
+                rule,
+                entries.isEmpty() ? List.of(HistoryEntry.withoutAuthor(HistoryEntry.Kind.EARLIER, state)) : entries);
+    }
+
+    /** An undo must not push out the version that it restores. Otherwise an interrupted undo could not be repeated. */
+private static boolean areTooMany(List<HistoryEntry> entries, HistoryRule rule) {
+int earlier = entries.size() - 1;
+return earlier > rule.versions() + (entries.get(earlier).kind() == HistoryEntry.Kind.UNDO ? 1 : 0);
+}
+
+/** A version ages from the time of its replacement, because an undo may go back to just before that (H5). */
+    private static long oldestEndsAt(List<HistoryEntry> entries, HistoryRule rule) {
+        return entries.get(Math.min(1, entries.size() - 1)).time() + rule.ageMillis();
+    }
+
+    public HistoryEntry present() {
+        return entries.get(entries.size() - 1);
+    }
+
+    /** Whether older versions were pushed out, have aged or were erased. */
+    public boolean isTruncated() {
+        return entries.get(0).kind() != HistoryEntry.Kind.EARLIER;
+    }
+
+    public VersionList append(HistoryEntry next) {
+        List<HistoryEntry> longer = new ArrayList<>(entries);
+        longer.add(next);
+        return new VersionList(rule, longer);
+    }
+
+    public VersionList erased() {
+        return new VersionList(rule, List.of(present()));
+    }
+
+    /** Returns the write that restores the version, or empty if the revert must be declined (H7). */
+    public Optional<Operation.Action> writeFor(Operation.Action.Revert revert, long wallClockMillis) {
+        if (present().state().fencingNumber() != revert.from() || present().isLock()) {
+            return Optional.empty();
+        } else if (revert.to() == Operation.Action.Revert.TO_ABSENT) {
+            return Optional.of(new Operation.Action.Delete());
+        }
+        return entries.stream()
+                .filter(entry -> !entry.lacksValue() && !entry.isLock())
+                .map(HistoryEntry::state)
+                .filter(state -> state.fencingNumber() == revert.to() && !state.isExpired(wallClockMillis))
+                .findAny()
+                .map(VersionList::writeOf);
+    }
+
+    private static Operation.Action writeOf(KeyState state) {
+        Optional<Operation.Action.Saved> expiry = Optional.of(new Operation.Action.Saved(1, state.expiresAt()));
+        return state.content() instanceof KeyState.Content.Value value
+                ? new Operation.Action.Put(value.bytes(), value.mediaType(), Operation.Action.NO_TTL, expiry)
+                : new Operation.Action.Delete();
+    }
+
+    public StoredHistory toStored() {
+        if (present().kind() == HistoryEntry.Kind.EARLIER) {
+            return StoredHistory.NONE;
+        }
+        List<HistoryEntry> kept = new ArrayList<>(entries);
+        kept.set(kept.size() - 1, present().withState(present().state().withValueBytes(Bytes.EMPTY)));
+        int bytes = kept.stream().mapToInt(HistoryEntry::maxBytes).sum();
+        while (kept.size() > 1 && (bytes > MAX_BYTES || areTooMany(kept, rule))) {
+            bytes -= kept.remove(0).maxBytes();
+        }
+        ByteWriter out = new ByteWriter(bytes);
+        out.writeList(kept, (to, entry) -> entry.write(to));
+        // With a rounded time, most writes leave PostgreSQL's index of due times alone.
+        long step = Math.min(MAX_SWEEP_STEP_MILLIS, 1 + rule.ageMillis() / SWEEPS_PER_AGE);
+        return new StoredHistory(Bytes.of(out.toByteArray()), (oldestEndsAt(kept, rule) / step + 1) * step);
+    }
+}

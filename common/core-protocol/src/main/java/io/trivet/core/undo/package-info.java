@@ -1,0 +1,2 @@
+/** The gateway's part of histories: it turns them on and off, and plans an undo. */
+package io.trivet.core.undo;
