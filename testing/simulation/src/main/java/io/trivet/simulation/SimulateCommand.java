@@ -82,8 +82,7 @@ public final class SimulateCommand implements Callable<Integer> {
         if (options.seeds.isPresent() && options.minutes.isPresent()) {
             throw new ParameterException(spec.commandLine(), "Use either --seeds or --minutes, not both");
         }
-        if (options.nodes
-                && (options.watch || options.backups || options.transactions || options.sites || options.upgrades)) {
+        if (options.nodes && (options.watch || options.runOptions().backedUp() || options.sites || options.upgrades)) {
             throw new ParameterException(spec.commandLine(), "With --nodes, the seed chooses the workload");
         }
         if (options.mutant.isPresent() && options.mutants().isEmpty()) {

@@ -50,6 +50,9 @@ final class SimulateOptions {
             description = "Add transactions and backups. This changes the histories and selects their mutants.")
     boolean transactions;
 
+    @Option(names = "--undo", description = "Like --transactions, but keys keep their versions. Selects their mutants.")
+    boolean undo;
+
     @Option(names = "--sites", description = "Run linked sites instead of one cluster, and select their mutants.")
     boolean sites;
 
@@ -99,8 +102,8 @@ final class SimulateOptions {
             // A name may select any mutant, to find out whether real nodes catch it.
             return mutant.isPresent() ? Mutants.all().toList() : Mutants.nodes();
         }
-        if (upgrades) {
-            return Mutants.upgrades();
+        if (upgrades || undo) {
+            return upgrades ? Mutants.upgrades() : Mutants.undo();
         }
         if (sites || transactions) {
             return sites ? Mutants.sites() : Mutants.transactions();
@@ -110,13 +113,22 @@ final class SimulateOptions {
 
     RunOptions runOptions() {
         return new RunOptions(
-                operations, watch, backups || transactions, transactions, sites, upgrades, nodes, false, false);
+                operations,
+                watch,
+                backups || transactions || undo,
+                transactions || undo,
+                undo,
+                sites,
+                upgrades,
+                nodes,
+                false,
+                false);
     }
 
     String replayCommand(long seed) {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
         return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "")
                 + (transactions ? " --transactions" : "") + (sites ? " --sites" : "") + (upgrades ? " --upgrades" : "")
-                + (nodes ? " --nodes" : "");
+                + (undo ? " --undo" : "") + (nodes ? " --nodes" : "");
     }
 }

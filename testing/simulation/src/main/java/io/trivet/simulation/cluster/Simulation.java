@@ -23,6 +23,7 @@ public final class Simulation {
     private final SimCluster cluster;
     private final SimNemesis nemesis;
     private final Optional<UpgradeWorkload> upgrade;
+    private final Optional<UndoWorkload> undo;
 
     private Simulation(long seed, RunOptions options) {
         this.seed = seed;
@@ -41,6 +42,7 @@ public final class Simulation {
                 options.backedUp() ? Optional.of(new BackupWorkload(new SeededRandom(-seed))) : Optional.empty();
         this.cluster = new SimCluster(SimWorld.of(options), world, profile, options, watchWorkload, backups);
         this.nemesis = new SimNemesis(cluster, random.fork());
+        this.undo = options.undo() ? Optional.of(new UndoWorkload(cluster, random.fork())) : Optional.empty();
         this.upgrade = options.upgrades() ? Optional.of(new UpgradeWorkload(cluster, random.fork())) : Optional.empty();
     }
 
@@ -63,6 +65,7 @@ public final class Simulation {
         watchWorkload.ifPresent(present -> present.start(cluster));
         cluster.backupWorkload().ifPresent(present -> present.start(cluster));
         upgrade.ifPresent(UpgradeWorkload::start);
+        undo.ifPresent(UndoWorkload::start);
         if (seed % SEEDS_PER_RUN_WITH_FULL_DISKS == 0 && profile.hasFaults()) {
             cluster.diskLevels().changeUntilHealed(cluster, random.fork());
         }

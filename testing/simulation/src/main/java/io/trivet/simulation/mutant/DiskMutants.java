@@ -14,7 +14,7 @@ final class DiskMutants {
                     in("WriteBatchApplier")
                             .insertAfter(
                                     "decidedById.isPresent()",
-                                    "&& !GrowthRule.refuses(disks, operation.action(), state)")),
+                                    "&& !GrowthRule.refuses(disks, operation.action(), state, false)")),
             Mutant.of(
                     "full disks: a leader refuses without a confirmation",
                     Scenario.RETRY_ON_FULL_DISKS,

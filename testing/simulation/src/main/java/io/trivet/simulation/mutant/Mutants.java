@@ -40,6 +40,11 @@ public final class Mutants {
                 .toList();
     }
 
+    /** Returns the mutants that only runs whose keys keep their versions can catch. */
+    public static List<Mutant> undo() {
+        return UndoMutants.ALL;
+    }
+
     /** Returns the mutants that only runs with linked sites can catch. */
     public static List<Mutant> sites() {
         return SiteMutants.ALL;
@@ -62,7 +67,7 @@ public final class Mutants {
     }
 
     public static Stream<Mutant> all() {
-        return Stream.of(protocol(), watch(), backup(), transactions(), sites(), upgrades(), nodes())
+        return Stream.of(protocol(), watch(), backup(), transactions(), undo(), sites(), upgrades(), nodes())
                 .flatMap(List::stream);
     }
 }

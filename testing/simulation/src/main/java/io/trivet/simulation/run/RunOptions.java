@@ -7,6 +7,7 @@ package io.trivet.simulation.run;
  * @param watched whether to add watch clients, which also changes the history
  * @param backedUp whether to add backups and restores, which also changes the history
  * @param transactions whether every second client runs transactions
+ * @param undo whether an operator turns on the histories of all keys
  * @param sites whether to run linked sites, which have their own clients
  * @param upgrades whether to upgrade the cluster and roll it back meanwhile
  * @param nodes whether to run the real workers and controllers instead of their models
@@ -16,35 +17,38 @@ public record RunOptions(
         boolean watched,
         boolean backedUp,
         boolean transactions,
+        boolean undo,
         boolean sites,
         boolean upgrades,
         boolean nodes,
         boolean traced,
         boolean digested) {
     public static final RunOptions DEFAULT =
-            new RunOptions(200, false, false, false, false, false, false, false, false);
+            new RunOptions(200, false, false, false, false, false, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, backedUp, transactions, sites, upgrades, nodes, traced, digested);
+        return new RunOptions(operations, true, backedUp, transactions, undo, sites, upgrades, nodes, traced, digested);
     }
 
     public RunOptions withBackups() {
-        return new RunOptions(operations, watched, true, transactions, sites, upgrades, nodes, traced, digested);
+        return new RunOptions(operations, watched, true, transactions, undo, sites, upgrades, nodes, traced, digested);
     }
 
     public RunOptions withSites() {
-        return new RunOptions(operations, watched, backedUp, transactions, true, upgrades, nodes, traced, digested);
+        return new RunOptions(
+                operations, watched, backedUp, transactions, undo, true, upgrades, nodes, traced, digested);
     }
 
     public RunOptions withUpgrades() {
-        return new RunOptions(operations, watched, backedUp, transactions, sites, true, nodes, traced, digested);
+        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, true, nodes, traced, digested);
     }
 
     public RunOptions withTrace() {
-        return new RunOptions(operations, watched, backedUp, transactions, sites, upgrades, nodes, true, digested);
+        return new RunOptions(
+                operations, watched, backedUp, transactions, undo, sites, upgrades, nodes, true, digested);
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, backedUp, transactions, sites, upgrades, nodes, traced, true);
+        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, upgrades, nodes, traced, true);
     }
 }

@@ -6,6 +6,7 @@ import static io.trivet.simulation.scenario.ScriptedCluster.B;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -27,7 +28,8 @@ final class DiskScenarios {
         cluster.lead(B);
         OperationId id = OperationId.of(SimWallClock.START + cluster.time().now(), 0, 0);
         Operation.Action put = new Operation.Action.Put(Bytes.utf8("x".repeat(5_000)), "", Operation.Action.NO_TTL);
-        Operation write = new Operation(id, Bytes.utf8("k"), put, Precondition.NONE, 0, 0, OperationId.NONE);
+        Operation write =
+                new Operation(id, Bytes.utf8("k"), put, Precondition.NONE, 0, 0, OperationId.NONE, Author.UNKNOWN);
         OperationRequest request = new OperationRequest(0, write, true, false, Long.MAX_VALUE, 0);
         cluster.worker(B).replica().execute(request);
         cluster.run(50);

@@ -13,6 +13,7 @@ import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
@@ -202,8 +203,8 @@ final class ScriptedWorker {
 
     private Future<OperationResponse> execute(int partition, String key, Operation.Action action, long idMillis) {
         OperationId id = OperationId.of(idMillis, number, ++operations);
-        Operation operation =
-                new Operation(id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE);
+        Operation operation = new Operation(
+                id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE, Author.UNKNOWN);
         return replica.execute(new OperationRequest(partition, operation, false, false, Long.MAX_VALUE, 0));
     }
 

@@ -165,7 +165,7 @@ final class SimHomeClient {
         List<TransactionRequest.Item> items = new ArrayList<>(List.of(writes));
         items.add(new TransactionRequest.Item(LOCAL, new Operation.Action.Put(run.nextValue(), "", 0)));
         TransactionRequest request = new TransactionRequest(
-                conditions, items, 0, StoredLimit.NONE, 0, 700, Optional.empty(), RequestTimeline.NONE);
+                conditions, items, 0, StoredLimit.NONE, 0, 700, Optional.empty(), RequestTimeline.NONE, "");
         return gateway.submit(request)
                 .map(outcome -> outcome instanceof TransactionOutcome.Decided decided
                                 && decided.decision().isCommitted()

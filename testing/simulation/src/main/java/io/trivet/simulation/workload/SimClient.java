@@ -1,5 +1,6 @@
 package io.trivet.simulation.workload;
 
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -7,9 +8,11 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.run.SeededRandom;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -50,6 +53,7 @@ final class SimClient {
     private final class PendingOperation {
         private final RandomOperations.Choice choice;
         private final int number;
+        private final String user;
         private final long fencingNumberBefore;
         private boolean ended;
         private int submissions;
@@ -58,6 +62,8 @@ final class SimClient {
             this.choice = choice;
             this.fencingNumberBefore = cluster.fencing().highest(choice.key(), choice.action());
             this.number = cluster.beginOperation(choice.key(), choice.action(), choice.condition());
+            this.user = cluster.versions()
+                    .begin(number, List.of(new TransactionRequest.Item(choice.key(), choice.action())));
         }
     }
 
@@ -70,7 +76,8 @@ final class SimClient {
                 () -> OperationId.of(gateway.time().wallClockMillis(), random.nextLong(), random.nextLong()));
         GatewayRequest plain = GatewayRequest.of(operation.choice.key(), operation.choice.action())
                 .withCondition(operation.choice.condition())
-                .withFingerprint(operation.number);
+                .withFingerprint(operation.number)
+                .withAuthor(new Author(operation.user, 0));
         cluster.trace()
                 .add(() -> "client " + operation.number + " at " + gateway + ": " + operation.choice
                         + (clientChoosesId ? " id " + used : ""));

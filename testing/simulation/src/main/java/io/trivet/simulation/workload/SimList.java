@@ -59,7 +59,8 @@ final class SimList implements ListingTransport {
     Future<Void> run(SeededRandom random) {
         int keys = cluster.profile().shape().keys();
         Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
-        KeySpan span = new KeySpan(Bytes.EMPTY, bound.get(), bound.get(), random.oneIn(3), Bytes.EMPTY, bound.get());
+        KeySpan span =
+                new KeySpan(Bytes.EMPTY, bound.get(), bound.get(), random.oneIn(3), Bytes.EMPTY, bound.get(), false);
         boolean snapshot = random.oneIn(2);
         maxLaneKeys = snapshot && random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;
 

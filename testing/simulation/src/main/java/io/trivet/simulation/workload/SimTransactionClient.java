@@ -77,7 +77,8 @@ final class SimTransactionClient {
                 history.nextNumber(),
                 cluster.profile().timeoutMillis(random.pick(List.of(100, 700, 700))),
                 Optional.empty(),
-                RequestTimeline.NONE);
+                RequestTimeline.NONE,
+                cluster.versions().begin(history.nextNumber(), operations));
         Optional<OperationId> id = random.below(4) < cluster.profile().load().clientIdQuarters() + 1
                 ? Optional.of(OperationId.of(
                         cluster.pickGateway(random).time().wallClockMillis(), random.nextLong(), random.nextLong()))
@@ -132,7 +133,8 @@ final class SimTransactionClient {
                 plain.fingerprint(),
                 plain.timeoutMillis(),
                 id,
-                RequestTimeline.NONE);
+                RequestTimeline.NONE,
+                plain.user());
         cluster.trace().add(() -> "transaction " + plain.fingerprint() + " at " + gateway + ": " + request);
         int number = ++awaited;
         gateway.submit(request)

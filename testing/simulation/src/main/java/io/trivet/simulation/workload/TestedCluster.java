@@ -4,6 +4,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
@@ -32,6 +33,7 @@ public abstract class TestedCluster {
     private final RunDigest digest;
     private final Optional<TransactionHistory> transactions;
     private final FencingCheck fencing = new FencingCheck();
+    private final VersionCheck versions = new VersionCheck();
     private final Invariants invariants = new Invariants();
     private final CallHistory history = new CallHistory();
     private long lastValue;
@@ -46,8 +48,9 @@ public abstract class TestedCluster {
         this.counters = counters;
         this.digest = new RunDigest(time);
         this.transactions = withTransactions ? Optional.of(new TransactionHistory()) : Optional.empty();
-        transactions.ifPresent(
-                all -> invariants.onChosenRow((key, row) -> all.applied().onChosen(key, row)));
+        transactions.ifPresent(all -> invariants.onChosenRow((key, row) -> SitePlan.isInternal(key)
+                ? Optional.empty()
+                : all.applied().onChosen(key, row).or(() -> versions.onChosen(key, row))));
     }
 
     /** Returns the gateways that clients may use now. */
@@ -159,6 +162,10 @@ public abstract class TestedCluster {
 
     public boolean isHealed() {
         return healed;
+    }
+
+    public VersionCheck versions() {
+        return versions;
     }
 
     public Optional<TransactionHistory> transactions() {

@@ -1,0 +1,70 @@
+package io.trivet.simulation.mutant;
+
+import static io.trivet.simulation.mutant.SourcePatch.in;
+
+import io.trivet.simulation.scenario.Scenario;
+import java.util.List;
+
+/** Bugs in the histories of keys. The ids name the rules in docs/internals/history.md. */
+final class UndoMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "H1: a new watermark forgets the history rules",
+                    in("PurgeWatermark").replace("floor), sites, historyRules", "floor), sites, Bytes.EMPTY")),
+            Mutant.of(
+                    "H1: a batch records only its first write",
+                    in("WriteBatchApplier")
+                            .insertBefore("history.afterOperation(", "changes > 1 ? before.history() :")),
+            Mutant.of(
+                    "H1: a declined write is recorded",
+                    in("HistoryRecorder").remove("|| after.fencingNumber() == before.fencingNumber()")),
+            Mutant.of(
+                    "H1: an expiry is not recorded",
+                    in("WriteBatchApplier").replace("history.afterExpiry(before, state)", "before.history()")),
+            Mutant.of(
+                    "H2: a rule counts as enforced without all partitions",
+                    in("WatermarkUpdate").replace("response.status() == Status.DONE", "response.isServed() || step instanceof Step.InstallHistoryRules")),
+            Mutant.of(
+                    "H2: a leader does not wait for running writes",
+                    Scenario.WRITE_DURING_RULE_CHANGE,
+                    in("BackupRequestHandler").remove(".compose(chosen -> leader.cache().awaitRunningTasks())")),
+            Mutant.of(
+                    "H3: older rules replace newer rules",
+                    Scenario.LATE_HISTORY_RULES,
+                    in("HistoryRules").replace("version > decode(", "version != decode(")),
+            Mutant.of(
+                    "H4: an intent starts a new history",
+                    in("WriteBatchApplier").remove("next.state = next.state.withHistory(state.history());")),
+            Mutant.of(
+                    "H4: an aborted transaction stays in the history",
+                    in("IntentApplier")
+                            .insertAfter(
+                                    "next = Optional.of(tentative.toRow(answered).state());",
+                                    "batch.adopt(batch.state().withoutRecentOperations()"
+                                            + ".withHistory(next.get().history()));")),
+            Mutant.of(
+                    "H4: an intent from before the rule is not recorded",
+                    Scenario.INTENT_BEFORE_HISTORY_RULE,
+                    in("WriteBatchApplier").replace("history.afterCommit(state, next)", "next.history()")),
+            Mutant.of(
+                    "H5: a version ages from its own write",
+                    Scenario.AGING_TOMBSTONE,
+                    in("VersionList").replace("Math.min(1, entries.size() - 1)", "0")),
+            Mutant.of(
+                    "H6: a tombstone with a history is purged",
+                    Scenario.AGING_TOMBSTONE,
+                    in("TombstonePurge").replace("!tombstone.state().history().isEmpty()", "false")),
+            revertIgnores("a later change", "present().state().fencingNumber() != revert.from() ||"),
+            revertIgnores("a present lock", "|| present().isLock()"),
+            revertIgnores("an earlier lock", "&& !entry.isLock()"),
+            revertIgnores("the expiry", "&& !state.isExpired(wallClockMillis)"));
+
+    private UndoMutants() {}
+
+    private static Mutant revertIgnores(String reason, String check) {
+        return Mutant.of(
+                "H7: a revert ignores " + reason,
+                Scenario.FORBIDDEN_REVERTS,
+                in("VersionList").remove(check));
+    }
+}

@@ -1,0 +1,126 @@
+package io.trivet.simulation.scenario;
+
+import static io.trivet.simulation.scenario.ScriptedCluster.A;
+
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupRequestHandler;
+import io.trivet.core.backup.BackupResponse;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Decision;
+import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.HistoryRules;
+import io.trivet.core.history.VersionList;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Schedules for the histories of keys. The ids name the rules in docs/internals/history.md. */
+final class UndoScenarios {
+    private static final String KEY = "k";
+    private static final int AGE_MILLIS = 400_000;
+    private static final HistoryRule RULE = new HistoryRule(Bytes.utf8(KEY), 10, AGE_MILLIS, 0, AGE_MILLIS);
+
+    private final ScriptedCluster cluster = new ScriptedCluster(ConsensusSettings.Maintenance.withoutCooldown(5_000));
+
+    UndoScenarios() {
+        cluster.leadAndPut(A, KEY, "1");
+    }
+
+    /** H2: a write is on its way to the replicas while the rule is installed. */
+    Optional<String> writeDuringInstallation() {
+        cluster.hold(message -> message.request() instanceof ReplicaRequest.Accept accept
+                && !accept.entries().get(0).key().isEmpty());
+        Future<OperationResponse> write = cluster.worker(A).put(KEY, "2");
+        cluster.run(5);
+        Future<BackupResponse> installed = install(1, RULE);
+        boolean early = installed.succeeded() && installed.result().isServed();
+        cluster.release();
+        return Optional.of("a write without a history was confirmed after the rule")
+                .filter(text -> early && ScriptedWorker.isDone(write));
+    }
+
+    /** H3: the message of an earlier change arrives last. */
+    Optional<String> lateRules() {
+        install(2, RULE);
+        install(1);
+        run(put("2", ""));
+        return expect("[=1, =2]");
+    }
+
+    /** H4: a transaction claims its key before the rule, and commits after it. */
+    Optional<String> intentBeforeRule() {
+        OperationOutcome claimed = run(new TransactionStep.WriteIntent(
+                1, 10_000, Optional.empty(), Optional.of(put("2", "")), TransactionStep.Query.NOTHING));
+        install(1, RULE);
+        run(new TransactionStep.Decide(
+                ((StepReply.Observed) claimed).intent(), Optional.of(Decision.COMMITTED), List.of()));
+        return expect("[=1, =2]");
+    }
+
+    /** H5 and H6: the oldest version of a deleted key ages, while a newer one is still needed. */
+    Optional<String> agingTombstone() {
+        install(1, RULE);
+        run(put("2", ""));
+        cluster.run(AGE_MILLIS * 3 / 4);
+        run(new Action.Delete());
+        cluster.run(AGE_MILLIS * 3 / 4);
+        return expect("[=2, deleted]").or(() -> {
+            cluster.run(2 * AGE_MILLIS);
+            return cluster.worker(A).storedRow(KEY).map(row -> "a tombstone outlives its history");
+        });
+    }
+
+    /** H7: none of these reverts may change the key. The fencing numbers count the writes. */
+    Optional<String> forbiddenReverts() {
+        install(1, RULE);
+        run(new Action.Put(Bytes.utf8("2"), "", 1_000));
+        run(put("3", "application/octet-stream;consul-session=1"));
+        run(new Action.Revert(3, 1));
+        run(put("4", ""));
+        cluster.run(1_000);
+        run(new Action.Revert(3, 1));
+        run(new Action.Revert(4, 2));
+        run(new Action.Revert(4, 3));
+        return expect("[=1, =2, =3, =4]");
+    }
+
+    private Future<BackupResponse> install(long version, HistoryRule... rules) {
+        BackupRequest.Step step = new BackupRequest.Step.InstallHistoryRules(new HistoryRules(version, List.of(rules)));
+        ScriptedWorker worker = cluster.worker(A);
+        Future<BackupResponse> response = new BackupRequestHandler(
+                        worker.leader().leadership().env().scheduler(), () -> Optional.of(worker.replica()), 0)
+                .handle(new BackupRequest(0, new UUID(0, 0), 0, 0, 0, step));
+        cluster.run(20);
+        return response;
+    }
+
+    private Optional<String> expect(String expected) {
+        String found = ((OperationOutcome.Found) run(Action.Get.WITH_HISTORY))
+                .row().stream()
+                        .flatMap(row -> VersionList.of(row.state(), RULE, 0).entries().stream())
+                        .map(entry -> entry.state().content())
+                        .toList()
+                        .toString();
+        return found.equals(expected)
+                ? cluster.violation()
+                : Optional.of("the history is " + found + ", not " + expected);
+    }
+
+    private static Action put(String value, String mediaType) {
+        return new Action.Put(Bytes.utf8(value), mediaType, Action.NO_TTL);
+    }
+
+    private OperationOutcome run(Action action) {
+        Future<OperationResponse> response = cluster.worker(A).execute(0, KEY, action);
+        cluster.run(50);
+        return response.result().outcome();
+    }
+}
