@@ -208,7 +208,15 @@ final class ClusterAccess {
         int readBytes = (int) Math.min(sizes.batch(), (long) items.size() * sizes.value());
         TransactionRequest.StoredLimit stored = TransactionEndpoint.storedLimit(sizes.value());
         TransactionRequest request = new TransactionRequest(
-                conditions, items, readBytes, stored, 0, millisLeft(), Optional.empty(), caller.timeline());
+                conditions,
+                items,
+                readBytes,
+                stored,
+                0,
+                millisLeft(),
+                Optional.empty(),
+                caller.timeline(),
+                caller.user().name());
         requireOneTransaction(request.weight());
         return keys.calls().run(caller, request).map(result -> TransactionResponses.requireCommitted(request, result));
     }

@@ -71,7 +71,7 @@ final class QueryReader {
     }
 
     private Future<List<ListedKey>> fetch(ClusterAccess cluster, Bytes after) {
-        KeySpan span = new KeySpan(query.key(), Bytes.EMPTY, Bytes.EMPTY, false, query.separator(), Bytes.EMPTY);
+        KeySpan span = new KeySpan(query.key(), Bytes.EMPTY, Bytes.EMPTY, false, query.separator(), Bytes.EMPTY, false);
         return switch (query.form()) {
             case ENTRY, RAW -> cluster.readAll(Set.of(query.key()));
             case RECURSE -> cluster.snapshot(span);

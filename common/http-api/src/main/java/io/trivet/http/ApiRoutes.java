@@ -30,6 +30,8 @@ import io.trivet.http.endpoint.ScrubEndpoint;
 import io.trivet.http.endpoint.TextApiEndpoints;
 import io.trivet.http.endpoint.UserEndpoints;
 import io.trivet.http.endpoint.WatchEndpoint;
+import io.trivet.http.history.HistoryEndpoints;
+import io.trivet.http.history.HistoryRuleEndpoints;
 import io.trivet.http.lock.LockEndpoints;
 import io.trivet.http.lock.LockParameters;
 import io.trivet.http.server.ApiRequest;
@@ -66,6 +68,7 @@ final class ApiRoutes {
         "limit",
         "values",
         "conflicts",
+        "deleted",
         "consistency",
         "timeout"
     };
@@ -112,6 +115,7 @@ final class ApiRoutes {
     void addAll(byte[] openApi) {
         addNativeApi();
         addLocks();
+        addHistories();
         addJsonApi();
         addTextApi();
         addClusterStatus();
@@ -191,6 +195,18 @@ final class ApiRoutes {
                 "timeout",
                 "wait");
         data(GET, "/v1/locks", locks::list, "prefix", "after", "limit", "timeout");
+    }
+
+    private void addHistories() {
+        HistoryRuleEndpoints rules = new HistoryRuleEndpoints(backend, scheduler);
+        admin(GET, "/v1/history-rules", NO_BODY, rules::list);
+        admin(PUT, "/v1/history-rules", NO_BODY, rules::keep, "prefix", "versions", "for", "timeout");
+        admin(DELETE, "/v1/history-rules", NO_BODY, rules::stop, "prefix", "timeout");
+        HistoryEndpoints histories = new HistoryEndpoints(service, rules);
+        data(GET, "/v1/history/{key}", histories::show, "timeout");
+        data(GET, "/v1/undo", histories::plan, "key", "prefix", "to", "after", "timeout");
+        router.add(Route.of(DELETE, "/v1/history/{key}", Kind.DATA, Privilege.ADMIN, histories::erase)
+                .withParameters("timeout"));
     }
 
     private void addJsonApi() {

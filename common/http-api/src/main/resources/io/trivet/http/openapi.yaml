@@ -28,6 +28,8 @@ security:
 tags:
   - name: keys
     description: The native API
+  - name: history
+    description: Earlier versions of keys, and undo
   - name: locks
     description: Locks, semaphores and leader election
   - name: json
@@ -299,6 +301,10 @@ paths:
           in: query
           description: Include the values
           schema: { type: boolean, default: false }
+        - name: deleted
+          in: query
+          description: Also name the deleted keys that still have a history
+          schema: { type: boolean, default: false }
         - name: conflicts
           in: query
           description: |
@@ -389,6 +395,124 @@ paths:
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
+  /v1/history/{key}:
+    parameters:
+      - $ref: '#/components/parameters/Key'
+      - $ref: '#/components/parameters/Timeout'
+    get:
+      tags: [history]
+      operationId: getHistory
+      summary: Show the versions of a key
+      responses:
+        '200':
+          description: The versions, also of a deleted key
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/History' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NoHistory' }
+        '503': { $ref: '#/components/responses/NotDone' }
+    delete:
+      tags: [history]
+      operationId: eraseHistory
+      summary: Erase all earlier versions of a key
+      description: Only an operator may do this. The present value stays. It also works on full disks.
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '204':
+          description: The key has no earlier versions any more
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NotFinalized' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/Unknown' }
+  /v1/undo:
+    get:
+      tags: [history]
+      operationId: planUndo
+      summary: Plan an undo
+      description: |
+        Changes nothing. To run the plan, send a `revert` for each step that restores, revives or deletes, in a transaction
+        or in batches. A page may be empty. Continue until `next` is absent, with the `to` of the first page.
+      parameters:
+        - name: key
+          in: query
+          description: The key. Give either this or `prefix`.
+          schema: { type: string, minLength: 1 }
+        - name: prefix
+          in: query
+          description: All keys with this prefix. One history rule must cover them.
+          schema: { type: string }
+          example: config/
+        - name: to
+          in: query
+          description: A time such as 2030-01-31T12:00:00Z, or a duration before now. Without it, a key goes back one version.
+          schema: { type: string }
+          example: 10m
+        - $ref: '#/components/parameters/After'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: One step for each key that has changed
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/UndoPlan' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/NoHistory' }
+        '503': { $ref: '#/components/responses/NotDone' }
+  /v1/history-rules:
+    get:
+      tags: [history]
+      operationId: listHistoryRules
+      summary: List the prefixes that keep a history
+      responses:
+        '200':
+          description: The rules whose keys you may read
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/HistoryRules' }
+        '409': { $ref: '#/components/responses/NotFinalized' }
+        '503': { $ref: '#/components/responses/NotDone' }
+    put:
+      tags: [history]
+      operationId: keepHistory
+      summary: Make a prefix keep a history, or change its limits
+      description: The prefix must overlap neither another rule nor a prefix that linked sites share. You can safely repeat this request.
+      parameters:
+        - name: versions
+          in: query
+          description: The most earlier versions of each key
+          schema: { type: integer, minimum: 1, maximum: 100, default: 10 }
+        - name: for
+          in: query
+          description: How long a version is kept after it was replaced, from 1m to 365d
+          schema: { type: string, default: 7d }
+        - $ref: '#/components/parameters/HistoryPrefix'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: Every write from now on is recorded
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/HistoryRule' }
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
+    delete:
+      tags: [history]
+      operationId: stopHistory
+      summary: Stop keeping the history of a prefix
+      parameters:
+        - $ref: '#/components/parameters/HistoryPrefix'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '204':
+          description: The prefix has no rule any more
+        '400': { $ref: '#/components/responses/Malformed' }
+        '409': { $ref: '#/components/responses/CommandRefused' }
+        '503': { $ref: '#/components/responses/NotDone' }
+        '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/locks/{name}:
     parameters:
       - name: name
@@ -1822,6 +1946,13 @@ components:
       in: query
       description: An increment that would raise the counter above this number gets 409
       schema: { type: integer, format: int64 }
+    HistoryPrefix:
+      name: prefix
+      in: query
+      required: true
+      description: The prefix of the rule
+      schema: { type: string, minLength: 1 }
+      example: config/
     LockPrefix:
       name: prefix
       in: query
@@ -2149,6 +2280,11 @@ components:
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
+    NoHistory:
+      description: No history rule covers the keys or the time, or the upgrade is not finalized. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
     NeedsHome:
       description: A shared prefix without a home does not allow this request. Nothing was changed.
       content:
@@ -2366,7 +2502,7 @@ components:
         subject: { type: string, description: The owner of a valid OpenID Connect token that matches no user }
         index: { type: integer, description: The position of the malformed operation or condition }
         failed_condition: { type: integer, description: The position of the condition that has stopped a transaction }
-        failed_operation: { type: integer, description: The position of the increment that has stopped a transaction }
+        failed_operation: { type: integer, description: The position of the increment or revert that has stopped a transaction }
         results: { $ref: '#/components/schemas/TransactionResults' }
         replayed: { $ref: '#/components/schemas/Replayed' }
         expires_in_ms: { type: integer, description: The time until a counter at its limit expires }
@@ -2400,6 +2536,7 @@ components:
         - urn:trivet:problem:lock-timeout
         - urn:trivet:problem:not-a-lock
         - urn:trivet:problem:not-at-home
+        - urn:trivet:problem:no-history
         - urn:trivet:problem:needs-home
         - urn:trivet:problem:plan-refused
         - urn:trivet:problem:unknown-link-format
@@ -2450,6 +2587,7 @@ components:
       required: [keys]
       properties:
         keys: { type: array, items: { $ref: '#/components/schemas/KeyItem' } }
+        deleted: { type: array, items: { type: string }, description: Absent if the page has no deleted key }
         folders: { type: array, items: { type: string }, description: Absent if the page has no folder }
         next: { $ref: '#/components/schemas/Next' }
     KeyItem:
@@ -2468,6 +2606,80 @@ components:
           type: integer
           description: The number of further versions, if there are any and the request has `conflicts` or `values`
         value: { $ref: '#/components/schemas/Value' }
+    HistoryRule:
+      type: object
+      required: [prefix, versions, for_ms, since]
+      properties:
+        prefix: { type: string }
+        versions: { type: integer }
+        for_ms: { type: integer, format: int64 }
+        since: { type: string, format: date-time, description: The earliest time to which an undo can go now }
+    HistoryRules:
+      type: object
+      required: [rules]
+      properties:
+        rules: { type: array, items: { $ref: '#/components/schemas/HistoryRule' } }
+    History:
+      type: object
+      required: [key, rule, complete_since, truncated, versions]
+      properties:
+        key: { type: string }
+        rule: { $ref: '#/components/schemas/HistoryRule' }
+        complete_since: { type: string, format: date-time, description: No change after this time is missing }
+        truncated: { type: boolean, description: 'Whether older versions were pushed out, have aged or were erased' }
+        versions:
+          description: The present state comes first. A version in which the key is absent has no `version`. A lock, or a value above 32 KiB, has no `value`.
+          type: array
+          items:
+            type: object
+            required: [change, time, fencing_number]
+            properties:
+              change:
+                enum: [put, increment, delete, expire, undo, earlier]
+                description: The value `earlier` marks the state before the first recorded change
+              time: { type: string, format: date-time }
+              user: { type: string }
+              transaction: { $ref: '#/components/schemas/PastTransaction' }
+              fencing_number: { type: integer, format: int64, description: Names the version in a revert }
+              version: { $ref: '#/components/schemas/Version' }
+              etag: { $ref: '#/components/schemas/Etag' }
+              type: { type: string }
+              size: { type: integer }
+              expires_at: { type: string, format: date-time }
+              value: { $ref: '#/components/schemas/Value' }
+    PastTransaction:
+      type: object
+      required: [id, writes]
+      properties:
+        id: { type: string, format: uuid }
+        writes: { type: integer, description: 'The number of its writes, including deletes of absent keys' }
+    UndoPlan:
+      type: object
+      required: [steps]
+      properties:
+        to: { type: string, format: date-time }
+        next: { $ref: '#/components/schemas/Next' }
+        steps:
+          type: array
+          items:
+            type: object
+            required: [key, action, from, to, changed_at, transactions]
+            properties:
+              key: { type: string }
+              action:
+                enum: [restore, revive, delete, none, skip, unknown]
+                description: Only the first three need a revert. With `unknown`, the history lacks the earlier state.
+              reason: { enum: [expired, lock, truncated, too-large] }
+              from: { type: integer, format: int64, description: The field of this name for the revert }
+              to: { type: integer, format: int64, description: The field of this name for the revert }
+              size: { type: integer, description: The size of the restored value }
+              changed_at: { type: string, format: date-time, description: The time of the newest change }
+              user: { type: string, description: The author of the newest change }
+              loses_value: { type: boolean, description: The present value is too large for the history }
+              transactions:
+                description: The transactions whose writes to this key the step takes back
+                type: array
+                items: { $ref: '#/components/schemas/PastTransaction' }
     Lease:
       type: object
       required: [name, lease_id, fencing_number, permit]
@@ -2518,7 +2730,7 @@ components:
       additionalProperties: false
       properties:
         op:
-          enum: [get, put, delete, increment, touch, restore]
+          enum: [get, put, delete, increment, touch, restore, revert]
           description: A restore is a put of a value from a backup. It takes `version` and `expires_at` instead of `ttl`.
         key: { type: string, minLength: 1 }
         value: { $ref: '#/components/schemas/Value' }
@@ -2529,6 +2741,8 @@ components:
         by: { type: integer, format: int64, description: The amount of an increment. The default is 1. }
         min: { type: integer, format: int64, description: The lower limit of an increment }
         max: { type: integer, format: int64, description: The upper limit of an increment }
+        from: { type: integer, format: int64, description: A revert gets 412 unless the key has this fencing number }
+        to: { type: integer, format: int64, description: 'The fencing number of the version that a revert restores, or 0 to delete' }
         version:
           type: integer
           format: int64
@@ -2609,7 +2823,7 @@ components:
       required: [op, key]
       additionalProperties: false
       properties:
-        op: { enum: [get, put, delete, increment] }
+        op: { enum: [get, put, delete, increment, revert] }
         key: { type: string, minLength: 1 }
         value: { $ref: '#/components/schemas/Value' }
         type:
@@ -2619,6 +2833,8 @@ components:
         by: { type: integer, format: int64, description: The amount of an increment. The default is 1. }
         min: { type: integer, format: int64, description: The lower limit of an increment }
         max: { type: integer, format: int64, description: The upper limit of an increment }
+        from: { type: integer, format: int64, description: A revert gets 412 unless the key has this fencing number }
+        to: { type: integer, format: int64, description: 'The fencing number of the version that a revert restores, or 0 to delete' }
     TransactionResults:
       description: One result for each operation, in the order of the request
       type: array

@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
@@ -152,7 +153,10 @@ final class InMemoryWorkers implements WorkerClient {
 
     private void apply(Bytes key, RowStamp intent) {
         Action resolve = new TransactionStep.Resolve(intent, true);
-        outcome(new Operation(OperationId.NONE, key, resolve, Precondition.NONE, 0, 0, OperationId.NONE), false);
+        outcome(
+                new Operation(
+                        OperationId.NONE, key, resolve, Precondition.NONE, 0, 0, OperationId.NONE, Author.UNKNOWN),
+                false);
     }
 
     /** Returns the stored row, even if it has expired. */

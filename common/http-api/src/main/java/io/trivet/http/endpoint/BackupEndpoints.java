@@ -2,9 +2,11 @@ package io.trivet.http.endpoint;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupDriver;
+import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.FencingFloor;
+import io.trivet.core.backup.WatermarkUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.topology.ClusterMap;
@@ -101,8 +103,8 @@ public final class BackupEndpoints {
                         "This node's clock shows " + now + ", so it cannot choose safe fencing numbers."
                                 + " Nothing was changed. Set the clock."));
         JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", now.toString());
-        return new FencingFloor(backend.backups(), scheduler, BackupSettings.DEFAULTS)
-                .raise(floor, partitions, timeoutMillis)
+        return new WatermarkUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions)
+                .run(new BackupRequest.Step.RaiseFencingFloor(floor), timeoutMillis)
                 .compose(raised -> SiteAccess.records(backend)
                         .raiseRestoredVersion(planVersion)
                         .recover(cause -> Future.failedFuture("The version of the plan may not be stored.")))

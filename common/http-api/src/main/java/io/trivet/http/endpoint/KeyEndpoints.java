@@ -151,7 +151,9 @@ public final class KeyEndpoints {
         ListParameters asked = ListParameters.of(request.query(), 100, MAX_LIST_KEYS);
         boolean onlyConflicts = ListParameters.flag(request.query(), "conflicts");
         String consistency = request.query().get("consistency").orElse("linearizable");
-        if (consistency.equals("snapshot")) {
+        if (span.withDeleted() && (onlyConflicts || consistency.equals("snapshot"))) {
+            throw malformedParameter("A snapshot or a search for conflicts cannot list 'deleted' keys.");
+        } else if (consistency.equals("snapshot")) {
             if (onlyConflicts || request.query().has("limit") || request.query().has("after")) {
                 throw malformedParameter(
                         "A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
@@ -177,15 +179,21 @@ public final class KeyEndpoints {
     private ApiResponse toResponse(List<ListedKey> items, Optional<String> next, boolean withValues) {
         JsonArray keys = new JsonArray();
         JsonArray folders = new JsonArray();
+        JsonArray deleted = new JsonArray();
         for (ListedKey item : items) {
             if (item.isFolder()) {
                 folders.add(item.key().text());
+            } else if (item.isDeleted()) {
+                deleted.add(item.key().text());
             } else {
                 keys.add(toJson(item, withValues, SharedKeyRules.conflicts(item.shared(), service.wallClock())));
             }
         }
         JsonObject json = new JsonObject().put("keys", keys);
         next.ifPresent(token -> json.put("next", token));
+        if (!deleted.isEmpty()) {
+            json.put("deleted", deleted);
+        }
         return ApiResponse.json(200, folders.isEmpty() ? json : json.put("folders", folders));
     }
 

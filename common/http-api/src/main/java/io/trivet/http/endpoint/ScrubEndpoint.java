@@ -32,12 +32,7 @@ public final class ScrubEndpoint {
     }
 
     public Future<ApiResponse> step(ApiRequest request, boolean resolvesDoubts) {
-        ClusterMap map = ClusterLookup.requireMap(backend.cluster());
-        if (!map.hasThirdVersion()) {
-            throw new ProblemException(
-                    ProblemType.UPGRADE_NOT_FINALIZED,
-                    "The cluster cannot scrub on request yet. Nothing was changed. Run 'trivet upgrade finalize'.");
-        }
+        ClusterMap map = ClusterLookup.requireThirdVersion(backend.cluster(), "scrub on request");
         int partitions = map.partitions().size();
         Matcher position = POSITION.matcher(request.query().get("after").orElse("0-"));
         if (!position.matches() || Integer.parseInt(position.group(1)) >= partitions) {

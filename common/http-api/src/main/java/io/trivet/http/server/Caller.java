@@ -136,13 +136,16 @@ public final class Caller {
         return byKey.values();
     }
 
-    /** An increment or an acquisition also needs the permission to read, because its response depends on the value. */
+    /** A write also needs the permission to read if its response depends on a stored value. */
     public void require(Bytes key, Action action) {
         if (!(action instanceof Action.Get)) {
             require(new KeyCheck(KeyCheck.Kind.WRITE, key));
             noteValue(key, action.valueBytes());
         }
-        if (action instanceof Action.Get || action instanceof Action.Increment || action instanceof Action.Acquire) {
+        if (action instanceof Action.Get
+                || action instanceof Action.Increment
+                || action instanceof Action.Acquire
+                || action instanceof Action.Revert) {
             requireRead(key);
         }
     }

@@ -32,6 +32,7 @@ public enum ProblemType {
     LIMIT_EXCEEDED(409, "Limit exceeded"),
     LOCK_TIMEOUT(409, "Lock not acquired in time"),
     NOT_A_LOCK(409, "Not a lock"),
+    NO_HISTORY(409, "No history"),
     NEEDS_HOME(409, "Prefix has no home"),
     PLAN_REFUSED(409, "Plan refused"),
     UNKNOWN_LINK_FORMAT(409, "Unknown link format"),

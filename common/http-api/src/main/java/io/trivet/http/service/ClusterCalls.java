@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
@@ -105,6 +106,17 @@ public final class ClusterCalls {
             return send(caller, limited(operation, SMALL_BYTES))
                     .compose(result -> rereadIfLarge(caller, operation, result, deadline));
         }
+        requireSupport(operation.action());
+        return write(caller, operation.withAuthor(new Author(caller.user().name(), 0)), deadline);
+    }
+
+    private void requireSupport(Action write) {
+        if (write instanceof Action.Revert || write instanceof Action.Erase) {
+            ClusterLookup.requireThirdVersion(backend.cluster(), "keep histories");
+        }
+    }
+
+    private Future<GatewayResult> write(Caller caller, GatewayRequest operation, long deadline) {
         int bytes = operation.action().largeBytes();
         return bytes == 0
                 ? send(caller, operation)
@@ -134,7 +146,8 @@ public final class ClusterCalls {
     }
 
     private static GatewayRequest limited(GatewayRequest read, int maxBytes) {
-        return read.withAction(new Action.Get(maxBytes, ((Action.Get) read.action()).evenIfDeleted()));
+        Action.Get get = (Action.Get) read.action();
+        return read.withAction(new Action.Get(maxBytes, get.evenIfDeleted(), get.withHistory()));
     }
 
     /** Allows for some growth of the value. Otherwise a reader might never catch up with a writer that appends. */
@@ -157,6 +170,7 @@ public final class ClusterCalls {
 
     /** Fails only if the transaction has changed nothing, or after a bug. */
     public Future<TransactionOutcome> run(Caller caller, TransactionRequest transaction) {
+        transaction.operations().forEach(item -> requireSupport(item.action()));
         int smallReads = Math.min(transaction.maxReadBytes(), SMALL_BYTES);
         return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0);
     }

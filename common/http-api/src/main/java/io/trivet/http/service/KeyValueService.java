@@ -1,6 +1,7 @@
 package io.trivet.http.service;
 
 import io.trivet.auth.User;
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
@@ -137,7 +138,8 @@ public final class KeyValueService {
                 user.read().covers(key) ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 options.timeoutMillis(),
                 options.id(),
-                options.caller().timeline());
+                options.caller().timeline(),
+                Author.UNKNOWN);
         return operations.apply(options.caller(), operation).map(result -> {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
             return outcomes.requireWritten(result, options.id().isPresent());
@@ -168,6 +170,15 @@ public final class KeyValueService {
         return readFromLeader(caller, key, Consistency.LINEARIZABLE, timeoutMillis);
     }
 
+    /** The caller must already have checked the key or its prefix. The row may be a tombstone. */
+    public Future<Optional<Row>> readWithHistory(Caller caller, Bytes key, long timeoutMillis) {
+        GatewayRequest operation =
+                GatewayRequest.of(key, Action.Get.WITH_HISTORY).withTimeoutMillis(timeoutMillis);
+        return operations
+                .apply(caller, operation)
+                .map(result -> outcomes.requireFound(result).row());
+    }
+
     private Future<ReadResponse> readFromLeader(Caller caller, Bytes key, Consistency consistency, long timeoutMillis) {
         GatewayRequest operation = GatewayRequest.of(key, new Action.Get()).withTimeoutMillis(timeoutMillis);
         return operations.apply(caller, operation).map(result -> {
@@ -195,6 +206,9 @@ public final class KeyValueService {
 
     public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters page, int bytes, long timeoutMillis) {
         caller.requireList(span.prefix());
+        if (span.withDeleted()) {
+            ClusterLookup.requireThirdVersion(backend.cluster(), "list deleted keys");
+        }
         KeySpan rest = span.afterEntry(page.after());
         return calls.page(
                         caller,

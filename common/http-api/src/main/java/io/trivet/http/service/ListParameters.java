@@ -38,7 +38,14 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                     "'start' is above 'end'. Nothing was changed. Swap them, also for a reverse list.");
         }
         Bytes prefix = Bytes.utf8(query.get("prefix").orElse(""));
-        return new KeySpan(prefix, start, end, flag(query, "reverse"), keyPart(query, "delimiter"), Bytes.EMPTY);
+        return new KeySpan(
+                prefix,
+                start,
+                end,
+                flag(query, "reverse"),
+                keyPart(query, "delimiter"),
+                Bytes.EMPTY,
+                flag(query, "deleted"));
     }
 
     /** Rejects an empty text, because an unset variable in a script must not widen a deletion. */

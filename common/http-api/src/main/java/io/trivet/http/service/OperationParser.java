@@ -33,6 +33,8 @@ public final class OperationParser {
     private Optional<Long> by = Optional.empty();
     private Optional<Long> min = Optional.empty();
     private Optional<Long> max = Optional.empty();
+    private Optional<Long> from = Optional.empty();
+    private Optional<Long> to = Optional.empty();
     private Optional<Long> version = Optional.empty();
     private Optional<Long> expiresAt = Optional.empty();
     private Optional<String> ifMatch = Optional.empty();
@@ -43,9 +45,9 @@ public final class OperationParser {
     /** The operations and fields that a request accepts. */
     public enum Syntax {
         BATCH(
-                "get put delete increment touch restore",
-                "op key value type ttl by min max version expires_at if_match if_none_match idempotency_key"),
-        TRANSACTION("get put delete increment", "op key value type ttl by min max");
+                "get put delete increment touch restore revert",
+                "op key value type ttl by min max from to version expires_at if_match if_none_match idempotency_key"),
+        TRANSACTION("get put delete increment revert", "op key value type ttl by min max from to");
 
         private final List<String> operations;
         private final List<String> fields;
@@ -112,6 +114,8 @@ public final class OperationParser {
             case "by" -> by = Optional.of(input.integer(name));
             case "min" -> min = Optional.of(input.integer(name));
             case "max" -> max = Optional.of(input.integer(name));
+            case "from" -> from = Optional.of(input.integer(name));
+            case "to" -> to = Optional.of(input.integer(name));
             case "version" -> version = Optional.of(input.integer(name));
             case "expires_at" -> expiresAt = Optional.of(parseTime(input.string(name)));
             case "if_match" -> ifMatch = Optional.of(input.string(name));
@@ -173,6 +177,9 @@ public final class OperationParser {
         if ((by.isPresent() || min.isPresent() || max.isPresent()) && !op.equals("increment")) {
             throw JsonReader.malformed("Only an increment accepts 'by', 'min' and 'max'.");
         }
+        if ((from.isPresent() || to.isPresent()) && !op.equals("revert")) {
+            throw JsonReader.malformed("Only a revert accepts 'from' and 'to'.");
+        }
         return switch (op) {
             case "put" -> put(Optional.empty());
             case "restore" ->
@@ -190,6 +197,11 @@ public final class OperationParser {
                         new Action.Touch(ttl.orElse(Action.NO_TTL)));
             case "delete" ->
                 requireValid(!stores, "A delete does not accept 'value', 'type' or 'ttl'.", new Action.Delete());
+            case "revert" ->
+                requireValid(
+                        !stores && from.orElse(-1L) >= 0 && to.orElse(-1L) >= 0,
+                        "A revert needs the fencing numbers 'from' and 'to', and no 'value', 'type' or 'ttl'.",
+                        new Action.Revert(from.orElse(0L), to.orElse(0L)));
             case "get" -> requireValid(!writes, "A get accepts only 'key'.", new Action.Get());
             default -> throw new IllegalStateException("no action for the operation " + op);
         };

@@ -72,7 +72,7 @@ public final class OutcomeMapper {
     }
 
     /** Turns an {@link UnavailableException} into a 503 and leaves other failures unchanged. */
-    static <T> Future<T> mapUnavailable(Throwable failure) {
+    public static <T> Future<T> mapUnavailable(Throwable failure) {
         return Future.failedFuture(
                 failure instanceof UnavailableException
                         ? new ProblemException(

@@ -132,7 +132,7 @@ public final class RequestFieldParser {
         throw malformedParameter("'" + name + "' must be " + rule + ".");
     }
 
-    private static long parseDuration(String name, String text, long min, long max, String range) {
+    public static long parseDuration(String name, String text, long min, long max, String range) {
         long millis = sumOfParts(text, max);
         if (millis < min || millis > max) {
             throw malformedParameter(

@@ -73,6 +73,8 @@ public final class RequestFingerprint {
             add(4).add(touch.ttlMillis());
         } else if (action instanceof Action.OnLock onLock) {
             add(5).add(Bytes.utf8(describe(onLock)));
+        } else if (action instanceof Action.Revert revert) {
+            add(7).add(revert.from()).add(revert.to());
         } else {
             add(6);
         }

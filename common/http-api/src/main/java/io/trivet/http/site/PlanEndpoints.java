@@ -8,6 +8,7 @@ import io.trivet.core.link.SiteRecords;
 import io.trivet.core.link.SiteReport;
 import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.undo.HistoryRuleStore;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -114,7 +115,15 @@ public final class PlanEndpoints {
         } catch (IllegalArgumentException wrong) {
             throw refusal(wrong.getMessage());
         }
-        return new ExistingKeyCheck(backend.listing(), scheduler, offer.proposal(), keepKeys).run(offer.plan());
+        return new HistoryRuleStore(backend.operations()::submit).read().compose(stored -> {
+            for (String prefix : offer.proposal().homes().keySet()) {
+                if (stored.rules().overlapping(Bytes.utf8(prefix)).isPresent()) {
+                    throw refusal("Keys of '" + prefix + "' keep a history, so sites cannot share them"
+                            + " until you run 'trivet history stop'.");
+                }
+            }
+            return new ExistingKeyCheck(backend.listing(), scheduler, offer.proposal(), keepKeys).run(offer.plan());
+        });
     }
 
     private Future<Void> store(SiteOffer offer, Precondition unchanged) {

@@ -60,7 +60,7 @@ public final class SiteAccess {
     }
 
     /** Use this only for steps that change nothing that a client can see. */
-    static <T> Future<T> unavailable(Throwable cause) {
+    public static <T> Future<T> unavailable(Throwable cause) {
         boolean expected = cause instanceof LinkException || cause instanceof UnavailableException;
         return Future.failedFuture(
                 expected

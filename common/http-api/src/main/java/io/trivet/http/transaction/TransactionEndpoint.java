@@ -109,7 +109,8 @@ public final class TransactionEndpoint implements Endpoint {
                 readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 Math.max(1, deadline - nowMillis()),
                 id,
-                caller.timeline());
+                caller.timeline(),
+                user.name());
     }
 
     public static StoredLimit storedLimit(int maxValueBytes) {

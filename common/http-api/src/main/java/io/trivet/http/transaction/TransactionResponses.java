@@ -114,14 +114,20 @@ public final class TransactionResponses {
                         .withField("failed_condition", index)
                         .withField(RESULTS, results(transaction, decided));
             case NOT_A_NUMBER ->
-                failedIncrement(
+                failedWrite(
                         ProblemType.NOT_A_NUMBER,
                         transaction,
                         index,
                         "is not a 64-bit decimal integer, or the sum would overflow");
             case LIMIT_EXCEEDED ->
-                failedIncrement(
+                failedWrite(
                         ProblemType.LIMIT_EXCEEDED, transaction, index, "would fall below 'min' or rise above 'max'");
+            case REVERT_DECLINED ->
+                failedWrite(
+                        ProblemType.PRECONDITION_FAILED,
+                        transaction,
+                        index,
+                        "has changed since the plan, is a lock, or can no longer get that version back");
             case RESULT_TOO_LARGE ->
                 new ProblemException(
                         ProblemType.CONTENT_TOO_LARGE,
@@ -152,7 +158,7 @@ public final class TransactionResponses {
         return test.version() > 1 ? key + " is not at version " + (test.version() - 1) : key + " exists";
     }
 
-    private static ProblemException failedIncrement(
+    private static ProblemException failedWrite(
             ProblemType type, TransactionRequest transaction, int index, String reason) {
         String key = transaction.operations().get(index).key().text();
         return new ProblemException(

@@ -1,0 +1,98 @@
+package io.trivet.http.history;
+
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation;
+import io.trivet.core.history.HistoryEntry;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.VersionList;
+import io.trivet.core.undo.KeyUndo;
+import io.trivet.http.service.ResultJson;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Encodes rules, histories and the steps of an undo. */
+final class HistoryJson {
+    private HistoryJson() {}
+
+    static JsonObject ofRule(HistoryRule rule, long now) {
+        return new JsonObject()
+                .put("prefix", rule.prefix().text())
+                .put("versions", rule.versions())
+                .put("for_ms", rule.ageMillis())
+                .put("since", instant(rule.earliest(now)));
+    }
+
+    static JsonObject ofHistory(Bytes key, VersionList history, long now) {
+        JsonArray versions = new JsonArray();
+        history.entries().stream()
+                .filter(entry -> entry.kind() != HistoryEntry.Kind.EARLIER
+                        || entry.state().isPresent())
+                .forEach(entry -> versions.add(0, ofVersion(entry)));
+        long oldest = history.isTruncated() ? history.entries().get(0).time() : 0;
+        return new JsonObject()
+                .put("key", key.text())
+                .put("rule", ofRule(history.rule(), now))
+                .put("complete_since", instant(Math.max(oldest, history.rule().earliest(now))))
+                .put("truncated", history.isTruncated())
+                .put("versions", versions);
+    }
+
+    private static JsonObject ofVersion(HistoryEntry entry) {
+        JsonObject json = withUser(entry)
+                .put("change", entry.kind().name().toLowerCase(Locale.ROOT))
+                .put("time", instant(entry.time()))
+                .put("fencing_number", entry.state().fencingNumber());
+        transactionOf(entry).ifPresent(transaction -> json.put("transaction", transaction));
+        if (entry.state().content() instanceof KeyState.Content.Value value) {
+            json.mergeIn(ResultJson.ofRead(entry.state(), value)).put("size", entry.size());
+            json.remove(ResultJson.STATUS);
+        }
+        if (entry.lacksValue()) {
+            json.remove("value");
+        }
+        return json;
+    }
+
+    static JsonObject ofStep(Bytes key, KeyUndo undo, long now) {
+        KeyUndo.Verdict verdict = undo.verdict(now);
+        HistoryEntry present = undo.present();
+        JsonArray transactions = new JsonArray();
+        undo.undone().forEach(entry -> transactionOf(entry).ifPresent(transactions::add));
+        JsonObject json = withUser(present)
+                .put("key", key.text())
+                .put("action", verdict.action)
+                .put("changed_at", instant(present.time()))
+                .put("transactions", transactions);
+        if (!verdict.reason.isEmpty()) {
+            json.put("reason", verdict.reason);
+        }
+        json.put("from", present.state().fencingNumber()).put("to", Operation.Action.Revert.TO_ABSENT);
+        if (verdict == KeyUndo.Verdict.RESTORE || verdict == KeyUndo.Verdict.REVIVE) {
+            HistoryEntry target = undo.target().orElseThrow();
+            json.put("to", target.state().fencingNumber()).put("size", target.size());
+        } else if (!verdict.action.equals(KeyUndo.Verdict.DELETE.action)) {
+            // A script that sends every step must not delete the keys that it should leave alone.
+            json.put("to", present.state().fencingNumber());
+        }
+        return present.size() > HistoryEntry.MAX_VALUE_BYTES ? json.put("loses_value", true) : json;
+    }
+
+    private static JsonObject withUser(HistoryEntry entry) {
+        String user = entry.author().user();
+        return user.isEmpty() ? new JsonObject() : JsonObject.of("user", user);
+    }
+
+    private static Optional<JsonObject> transactionOf(HistoryEntry entry) {
+        return entry.transaction()
+                .map(id -> JsonObject.of(
+                        "id", id.toString(), "writes", entry.author().transactionWrites()));
+    }
+
+    static String instant(long wallClockMillis) {
+        return Instant.ofEpochMilli(wallClockMillis).toString();
+    }
+}

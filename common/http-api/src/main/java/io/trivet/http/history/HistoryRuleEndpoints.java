@@ -1,0 +1,143 @@
+package io.trivet.http.history;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.backup.BackupSettings;
+import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.HistoryRules;
+import io.trivet.core.undo.HistoryRuleStore;
+import io.trivet.http.backend.Backend;
+import io.trivet.http.server.ApiRequest;
+import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.ClusterLookup;
+import io.trivet.http.service.OutcomeMapper;
+import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.site.SiteAccess;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Shows and changes the prefixes whose keys keep a history. */
+public final class HistoryRuleEndpoints {
+    private static final long MAX_AGE_MILLIS = Duration.ofDays(365).toMillis();
+    private static final long MIN_AGE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 30_000;
+
+    private final Backend backend;
+    private final Scheduler scheduler;
+    private final HistoryRuleStore store;
+
+    public HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
+        this.backend = backend;
+        this.scheduler = scheduler;
+        this.store = new HistoryRuleStore(backend.operations()::submit);
+    }
+
+    public Future<ApiResponse> list(ApiRequest request) {
+        return read().map(stored -> stored.rules().all().stream()
+                        .filter(rule -> request.caller().user().read().covers(rule.prefix()))
+                        .map(rule -> HistoryJson.ofRule(rule, scheduler.wallClockMillis()))
+                        .toList())
+                .map(rules -> ApiResponse.json(200, JsonObject.of("rules", new JsonArray(rules))));
+    }
+
+    public Future<ApiResponse> keep(ApiRequest request) {
+        Bytes prefix = ownPrefix(request);
+        String count = request.query().get("versions").orElse("10");
+        int versions = (int) RequestFieldParser.integer("versions", count, 1, HistoryRule.MAX_VERSIONS);
+        String age = request.query().get("for").orElse("7d");
+        long ageMillis =
+                RequestFieldParser.parseDuration("for", age, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d");
+        return requireNotShared(prefix, ProblemType.COMMAND_REFUSED)
+                .compose(own -> change(request, prefix, rules -> rules.with(prefix, versions, ageMillis)))
+                .map(rules -> rules.covering(prefix).orElseThrow())
+                .map(rule -> ApiResponse.json(200, HistoryJson.ofRule(rule, scheduler.wallClockMillis())));
+    }
+
+    public Future<ApiResponse> stop(ApiRequest request) {
+        Bytes prefix = ownPrefix(request);
+        return change(request, prefix, rules -> rules.without(prefix)).map(ApiResponse.of(204));
+    }
+
+    private static Bytes ownPrefix(ApiRequest request) {
+        Bytes prefix = request.query()
+                .get("prefix")
+                .filter(text -> !text.isEmpty())
+                .map(RequestFieldParser::key)
+                .orElseThrow(
+                        () -> ProblemException.malformedParameter("'prefix' is required, such as prefix=config/."));
+        request.caller().require(prefix, new Operation.Action.Erase());
+        return prefix;
+    }
+
+    private Future<HistoryRules> change(
+            ApiRequest request, Bytes prefix, Function<HistoryRules, List<HistoryRule>> change) {
+        long timeoutMillis = RequestFieldParser.timeoutMillis(request.query(), TIMEOUT_MILLIS);
+        int partitions =
+                ClusterLookup.requireMap(backend.cluster()).partitions().size();
+        WatermarkUpdate update = new WatermarkUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions);
+        return read().compose(stored -> {
+            Bytes other =
+                    stored.rules().overlapping(prefix).map(HistoryRule::prefix).orElse(prefix);
+            List<HistoryRule> rules = change.apply(stored.rules());
+            if (!other.equals(prefix)) {
+                throw refusal("This prefix overlaps the history rule for '" + other + "'", "Change or stop that rule.");
+            } else if (rules.size() > HistoryRules.MAX_RULES) {
+                throw refusal("A cluster has at most " + HistoryRules.MAX_RULES + " history rules", "Stop another.");
+            }
+            return store.replace(stored, rules, update, timeoutMillis)
+                    .recover(cause -> Future.failedFuture(new ProblemException(
+                            ProblemType.OUTCOME_UNKNOWN,
+                            cause.getMessage() + " Only some keys may follow your change. Repeat the request.")));
+        });
+    }
+
+    private static ProblemException refusal(String reason, String advice) {
+        return new ProblemException(ProblemType.COMMAND_REFUSED, reason + ". Nothing was changed. " + advice);
+    }
+
+    /** Returns the rule for a key, or for all keys of a prefix. */
+    Future<HistoryRule> ruleFor(Bytes keys) {
+        return read().compose(stored -> requireNotShared(keys, ProblemType.NO_HISTORY).map(stored.rules()))
+.map(rules -> rules.covering(keys).orElseThrow(() -> new ProblemException(ProblemType.NO_HISTORY, "No history rule covers '" + keys + "'. " + advice(rules, keys))));
+}
+
+private static String advice(HistoryRules rules, Bytes keys) {
+        int folderEnd = keys.text().lastIndexOf('/') + 1;
+        String folder = folderEnd == 0 ? keys.text() : keys.text().substring(0, folderEnd);
+        return rules.overlapping(keys)
+                .map(rule -> "Only longer prefixes have one, such as '" + rule.prefix() + "'.")
+                .orElse("An operator can record future changes with: trivet history keep " + folder);
+    }
+
+    private Future<HistoryRuleStore.Stored> read() {
+        ClusterLookup.requireThirdVersion(backend.cluster(), "keep histories");
+        return store.read().recover(OutcomeMapper::mapUnavailable);
+    }
+
+    /** A site would miss the versions that other sites have replaced between two pulls. */
+    private Future<Void> requireNotShared(Bytes keys, ProblemType refusal) {
+        return SiteAccess.records(backend)
+                .offer()
+                .recover(SiteAccess::unavailable)
+                .compose(stored -> {
+                    boolean shared = Stream.of(
+                                    stored.value().plan().homes(),
+                                    stored.value().proposal().homes())
+                            .flatMap(homes -> homes.keySet().stream())
+                            .anyMatch(prefix -> HistoryRule.overlap(Bytes.utf8(prefix), keys));
+                    String reason = "Linked sites share keys of '" + keys + "', and shared keys can have no history.";
+                    return shared
+                            ? Future.failedFuture(new ProblemException(refusal, reason + " Nothing was changed."))
+                            : Future.succeededFuture();
+                });
+    }
+}
