@@ -46,13 +46,15 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
               where %1$s limit greatest($6, %3$d)
             ) l on true""";
 
-    private static final String COLUMNS = """
+    private static final String COLUMNS =
+            """
             %s as state, %s as digest, octet_length(value) as size, case when $8 then value end as value,
             case when $8 then coalesce(octet_length(value), 0) else 0 end
               + case when %s then octet_length(state) else 0 end as bytes""".formatted(StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED);
 
     /** A row with a history may be due although its value has not expired. */
-    private static final String IS_LISTED = """
+    private static final String IS_LISTED =
+            """
             (r.value is not null and (r.due_at is null or %s not between 1 and $7 or $10 and %s)
               or $11 and %s)""".formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, StateColumn.HAS_HISTORY);
 

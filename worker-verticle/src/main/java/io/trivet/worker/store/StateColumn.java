@@ -31,17 +31,21 @@ final class StateColumn {
     // The columns that the row r would have without its history. The mask keeps a damaged length within bounds.
     static final String PLAIN_DIGEST = plain("digest", number(DIGEST_AT, Long.BYTES));
     static final String PLAIN_DUE_AT = plain("due_at", number(DUE_AT, Long.BYTES));
-    static final String PLAIN_STATE = plain("state", "substring(r.state from %d for (%s & x'3fffffff'::int)::int)".formatted(HEADER_BYTES + 1, number(LENGTH_AT, Integer.BYTES)));
+    static final String PLAIN_STATE = plain(
+            "state",
+            "substring(r.state from %d for (%s & x'3fffffff'::int)::int)"
+                    .formatted(HEADER_BYTES + 1, number(LENGTH_AT, Integer.BYTES)));
 
-private StateColumn() {}
+    private StateColumn() {}
 
-private static String plain(String column, String fromHeader) {
-return "case when %s then %s else r.%s end".formatted(HAS_HISTORY, fromHeader, column);
-}
+    private static String plain(String column, String fromHeader) {
+        return "case when %s then %s else r.%s end".formatted(HAS_HISTORY, fromHeader, column);
+    }
 
-private static String number(int offset, int bytes) {
-return "('x' || encode(substring(r.state from %d for %d), 'hex'))::bit(%d)::bigint".formatted(offset + 1, bytes, Byte.SIZE * bytes);
-}
+    private static String number(int offset, int bytes) {
+        return "('x' || encode(substring(r.state from %d for %d), 'hex'))::bit(%d)::bigint"
+                .formatted(offset + 1, bytes, Byte.SIZE * bytes);
+    }
 
     /** @param out a buffer that this method may overwrite */
     static Buffer encode(Bytes key, Row row, ByteWriter out) {
@@ -52,7 +56,10 @@ return "('x' || encode(substring(r.state from %d for %d), 'hex'))::bit(%d)::bigi
         Buffer column = Buffer.buffer(HEADER_BYTES + out.length());
         if (!row.state().history().isEmpty()) {
             long digest = RowDigest.of(key, new Row(row.stamp(), plain), RowColumns.DIGEST_SEED);
-            column.appendByte((byte) WITH_HISTORY).appendInt(out.length()).appendLong(digest).appendLong(plain.dueAt());
+            column.appendByte((byte) WITH_HISTORY)
+                    .appendInt(out.length())
+                    .appendLong(digest)
+                    .appendLong(plain.dueAt());
             row.state().history().write(out);
         }
         return column.appendBytes(out.backingArray(), 0, out.length());

@@ -1,8 +1,5 @@
 package io.trivet.worker.store;
 
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.RecentOperations;
-import io.trivet.fixture.FixedValues;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
@@ -19,7 +16,9 @@ import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.TestRows;
 import io.vertx.core.Future;
@@ -80,9 +79,13 @@ class ListQueryTest {
 
     @Test
     void listsKeysWhoseHistoryIsDueAndDeletedKeysOnlyOnRequest() {
-RowStamp stamp = TestRows.stamp(1, 1);
-KeyState deleted = new KeyState(KeyState.Content.TOMBSTONE, stamp, 0, KeyState.NEVER, 9, KeyClock.of(2), RecentOperations.NONE);
-        store(0, withDueHistory(entry("kept", 1, 1, "v")), withDueHistory(new Row.Entry(Bytes.utf8("deleted"), new Row(stamp, deleted))));
+        RowStamp stamp = TestRows.stamp(1, 1);
+        KeyState deleted = new KeyState(
+                KeyState.Content.TOMBSTONE, stamp, 0, KeyState.NEVER, 9, KeyClock.of(2), RecentOperations.NONE);
+        store(
+                0,
+                withDueHistory(entry("kept", 1, 1, "v")),
+                withDueHistory(new Row.Entry(Bytes.utf8("deleted"), new Row(stamp, deleted))));
         store(1, TestRows.tombstone("gone", 1, 1), entry("plain", 1, 1, "v"));
         KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
 

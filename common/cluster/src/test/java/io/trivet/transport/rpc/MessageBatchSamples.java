@@ -1,6 +1,5 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.core.history.HistoryRules;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.FencingFloor;
@@ -12,6 +11,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.PullCursor;
 import io.trivet.core.link.PullPage;
@@ -139,7 +139,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 new BackupRequest.Step.Copy(Bytes.utf8(text()), random.nextInt(5_000)),
                 new BackupRequest.Step.TakeChanges(random.nextInt(1 << 20), random.nextBoolean(), random.nextInt(999)),
                 new BackupRequest.Step.Check(),
-                new BackupRequest.Step.End(), new BackupRequest.Step.InstallHistoryRules(new HistoryRules(natural(), List.of())),
+                new BackupRequest.Step.End(),
+                new BackupRequest.Step.InstallHistoryRules(new HistoryRules(natural(), List.of())),
                 new BackupRequest.Step.RaiseFencingFloor(random.nextLong(FencingFloor.LIMIT)));
         return new BackupRequest(
                 random.nextInt(5_000),

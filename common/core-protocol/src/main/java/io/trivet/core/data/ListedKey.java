@@ -24,10 +24,11 @@ public record ListedKey(
     }
 
     public static ListedKey deleted(Bytes key, KeyState state) {
-return new ListedKey(key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), "", 0, Optional.empty(), KeyClock.NONE);
-}
+        return new ListedKey(
+                key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), "", 0, Optional.empty(), KeyClock.NONE);
+    }
 
-/** Returns empty for a tombstone. */
+    /** Returns empty for a tombstone. */
     public static Optional<ListedKey> of(Bytes key, Row row, boolean withValue) {
         KeyState state = row.state();
         return state.isPresent() ? Optional.of(of(key, state, state.content().length(), withValue)) : Optional.empty();
@@ -63,9 +64,10 @@ return new ListedKey(key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), ""
     }
 
     public boolean isFolder() {
-        return version == 0 && !isDeleted(); }
+        return version == 0 && !isDeleted();
+    }
 
-public boolean isDeleted() {
-return version == 0 && !etag.equals(RowStamp.NONE);
-}
+    public boolean isDeleted() {
+        return version == 0 && !etag.equals(RowStamp.NONE);
+    }
 }

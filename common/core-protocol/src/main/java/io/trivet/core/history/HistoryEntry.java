@@ -1,13 +1,13 @@
 package io.trivet.core.history;
 
-import io.trivet.core.data.RecentOperations;
-import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.lock.LockCodec;
@@ -41,7 +41,14 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
 
     public static HistoryEntry of(Kind kind, Author author, Optional<OperationId> transaction, KeyState state) {
         int size = state.content().length();
-        KeyState plain = new KeyState(state.content(), state.etag(), state.version(), state.expiresAt(), state.writtenAt(), KeyClock.of(state.fencingNumber()), RecentOperations.NONE);
+        KeyState plain = new KeyState(
+                state.content(),
+                state.etag(),
+                state.version(),
+                state.expiresAt(),
+                state.writtenAt(),
+                KeyClock.of(state.fencingNumber()),
+                RecentOperations.NONE);
         boolean keepsValue = size <= MAX_VALUE_BYTES && !mediaTypeOf(state).equals(LockCodec.MEDIA_TYPE);
         return new HistoryEntry(
                 kind, author, transaction, size, keepsValue ? plain : plain.withValueBytes(Bytes.EMPTY));
@@ -60,11 +67,12 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
     }
 
     public boolean isLock() {
-return isLock(state);
-}
+        return isLock(state);
+    }
 
-/** Whether this is a lock, or a key that a Consul session holds. Consul's fields are part of the media type. */
-    public static boolean isLock(KeyState state) { String type = mediaTypeOf(state);
+    /** Whether this is a lock, or a key that a Consul session holds. Consul's fields are part of the media type. */
+    public static boolean isLock(KeyState state) {
+        String type = mediaTypeOf(state);
         return type.equals(LockCodec.MEDIA_TYPE) || type.contains(";consul-session=");
     }
 

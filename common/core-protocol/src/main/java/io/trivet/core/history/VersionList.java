@@ -29,8 +29,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
             // Only the row has the present value, and the effect of later touches.
             entries.add(entries.remove(entries.size() - 1).withState(state));
         }
-        while (!entries.isEmpty()
-                && (areTooMany(entries, rule) || oldestEndsAt(entries, rule) <= wallClockMillis)) {
+        while (!entries.isEmpty() && (areTooMany(entries, rule) || oldestEndsAt(entries, rule) <= wallClockMillis)) {
             entries.remove(0);
         }
         return new VersionList(
@@ -39,12 +38,12 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
     }
 
     /** An undo must not push out the version that it restores. Otherwise an interrupted undo could not be repeated. */
-private static boolean areTooMany(List<HistoryEntry> entries, HistoryRule rule) {
-int earlier = entries.size() - 1;
-return earlier > rule.versions() + (entries.get(earlier).kind() == HistoryEntry.Kind.UNDO ? 1 : 0);
-}
+    private static boolean areTooMany(List<HistoryEntry> entries, HistoryRule rule) {
+        int earlier = entries.size() - 1;
+        return earlier > rule.versions() + (entries.get(earlier).kind() == HistoryEntry.Kind.UNDO ? 1 : 0);
+    }
 
-/** A version ages from the time of its replacement, because an undo may go back to just before that (H5). */
+    /** A version ages from the time of its replacement, because an undo may go back to just before that (H5). */
     private static long oldestEndsAt(List<HistoryEntry> entries, HistoryRule rule) {
         return entries.get(Math.min(1, entries.size() - 1)).time() + rule.ageMillis();
     }

@@ -186,7 +186,9 @@ public class RowSamples {
                 () -> new TransactionStep.Inspect(query(key), random.nextBoolean()),
                 () -> new TransactionStep.Decide(stamp(), optional(this::decision), listOf(2, this::intentName)),
                 () -> new TransactionStep.Resolve(stamp(), random.nextBoolean()),
-                Operation.Action.Get::new, Operation.Action.Erase::new, () -> Operation.Action.Get.WITH_HISTORY,
+                Operation.Action.Get::new,
+                Operation.Action.Erase::new,
+                () -> Operation.Action.Get.WITH_HISTORY,
                 () -> new Operation.Action.Get(random.nextInt(100), true, false),
                 () -> new Operation.Action.Causal(new Operation.Action.Put(bytes(), text(), number()), number()),
                 () -> new Operation.Action.Merge(bytes()),
@@ -198,7 +200,8 @@ public class RowSamples {
                 () -> new Operation.Action.Renew(uuid()),
                 () -> new Operation.Action.Release(uuid()),
                 () -> new Operation.Action.Abandon(uuid(), number()),
-                () -> new Operation.Action.Revert(number(), number()), () -> new Operation.Action.Touch(number()));
+                () -> new Operation.Action.Revert(number(), number()),
+                () -> new Operation.Action.Touch(number()));
     }
 
     public List<Supplier<? extends Match>> matches() {

@@ -1,6 +1,5 @@
 package io.trivet.http.history;
 
-import io.trivet.http.service.ResultJson;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
@@ -21,6 +20,7 @@ import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.ResultJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -106,11 +106,10 @@ public final class HistoryEndpoints {
         Future<Void> planned = FutureSequence.forEachInBatches(
                 keys,
                 key -> read(request, key, rule).map(history -> {
-                    KeyUndo.of(history, time)
-                            .ifPresent(undo -> {
-request.ticket().reserve((long) undo.undone().size() * ResultJson.BYTES_PER_OPERATION);
-steps.put(key, HistoryJson.ofStep(key, undo, service.wallClock()));
-});
+                    KeyUndo.of(history, time).ifPresent(undo -> {
+                        request.ticket().reserve((long) undo.undone().size() * ResultJson.BYTES_PER_OPERATION);
+                        steps.put(key, HistoryJson.ofStep(key, undo, service.wallClock()));
+                    });
                     return null;
                 }));
         return planned.map(all -> {

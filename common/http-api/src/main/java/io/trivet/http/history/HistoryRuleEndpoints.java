@@ -106,11 +106,15 @@ public final class HistoryRuleEndpoints {
 
     /** Returns the rule for a key, or for all keys of a prefix. */
     Future<HistoryRule> ruleFor(Bytes keys) {
-        return read().compose(stored -> requireNotShared(keys, ProblemType.NO_HISTORY).map(stored.rules()))
-.map(rules -> rules.covering(keys).orElseThrow(() -> new ProblemException(ProblemType.NO_HISTORY, "No history rule covers '" + keys + "'. " + advice(rules, keys))));
-}
+        return read().compose(
+                        stored -> requireNotShared(keys, ProblemType.NO_HISTORY).map(stored.rules()))
+                .map(rules -> rules.covering(keys)
+                        .orElseThrow(() -> new ProblemException(
+                                ProblemType.NO_HISTORY,
+                                "No history rule covers '" + keys + "'. " + advice(rules, keys))));
+    }
 
-private static String advice(HistoryRules rules, Bytes keys) {
+    private static String advice(HistoryRules rules, Bytes keys) {
         int folderEnd = keys.text().lastIndexOf('/') + 1;
         String folder = folderEnd == 0 ? keys.text() : keys.text().substring(0, folderEnd);
         return rules.overlapping(keys)

@@ -23,7 +23,10 @@ final class UndoMutants {
                     in("WriteBatchApplier").replace("history.afterExpiry(before, state)", "before.history()")),
             Mutant.of(
                     "H2: a rule counts as enforced without all partitions",
-                    in("WatermarkUpdate").replace("response.status() == Status.DONE", "response.isServed() || step instanceof Step.InstallHistoryRules")),
+                    in("WatermarkUpdate")
+                            .replace(
+                                    "response.status() == Status.DONE",
+                                    "response.isServed() || step instanceof Step.InstallHistoryRules")),
             Mutant.of(
                     "H2: a leader does not wait for running writes",
                     Scenario.WRITE_DURING_RULE_CHANGE,

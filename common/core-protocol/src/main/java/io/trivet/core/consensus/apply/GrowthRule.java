@@ -1,8 +1,8 @@
 package io.trivet.core.consensus.apply;
 
-import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.topology.DiskLevel;
 
 /** Decides which writes a partition with full disks refuses. docs/internals/full-disks.md gives the reasons. */
@@ -19,8 +19,10 @@ final class GrowthRule {
         int storedBytes = state.content().length();
         if (action instanceof Operation.Action.Put || action instanceof Operation.Action.Increment) {
             // Consul's clients release a lock with a put.
-boolean historyGrows = keepsHistory && !HistoryEntry.isLock(state);
-return exhausted || historyGrows || !state.isPresent()
+            boolean historyGrows = keepsHistory && !HistoryEntry.isLock(state);
+            return exhausted
+                    || historyGrows
+                    || !state.isPresent()
                     || action.valueBytes() > Math.min(storedBytes, SMALL_VALUE_BYTES);
         }
         if (action instanceof Operation.Action.Touch) {

@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.apply;
 
-import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
@@ -11,6 +10,7 @@ import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.history.HistoryEntry.Kind;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.VersionList;
+import io.trivet.core.topology.DiskLevel;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -63,7 +63,11 @@ record HistoryRecorder(Optional<HistoryRule> rule, DiskLevel disks, long wallClo
 
     /** Also drops the versions that are too old. On exhausted disks, a delete must free space, so it keeps none. */
     StoredHistory change(KeyState state, UnaryOperator<VersionList> change) {
-        return versionsOf(state).map(change).map(versions -> disks == DiskLevel.EXHAUSTED ? versions.erased() : versions).map(VersionList::toStored).orElse(StoredHistory.NONE);
+        return versionsOf(state)
+                .map(change)
+                .map(versions -> disks == DiskLevel.EXHAUSTED ? versions.erased() : versions)
+                .map(VersionList::toStored)
+                .orElse(StoredHistory.NONE);
     }
 
     /** Turns a revert into a put or a delete. Returns empty if it must be declined. */

@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 /** Acts for one ballot: collects promises (Paxos phase one), sends requests and handles refusals. */
 public final class Proposer {
 
-/** A history without earlier versions has only the facts about the last change. */
-private static final int MAX_ERASED_HISTORY_BYTES = 512;
+    /** A history without earlier versions has only the facts about the last change. */
+    private static final int MAX_ERASED_HISTORY_BYTES = 512;
+
     private static final ConsensusException REFUSED =
             new ConsensusException("the replica refused the request, or the ballot is no longer in use");
 
@@ -94,7 +95,7 @@ private static final int MAX_ERASED_HISTORY_BYTES = 512;
     private static boolean takesSpace(Row.Entry entry) {
         KeyState state = entry.row().state();
         boolean keepsValues = state.history().bytes().length() > MAX_ERASED_HISTORY_BYTES;
-return (state.isPresent() || state.intent().isPresent() || keepsValues) && !SitePlan.isInternal(entry.key());
+        return (state.isPresent() || state.intent().isPresent() || keepsValues) && !SitePlan.isInternal(entry.key());
     }
 
     public QuorumSpace space() {

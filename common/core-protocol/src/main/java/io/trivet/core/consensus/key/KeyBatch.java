@@ -53,9 +53,9 @@ final class KeyBatch {
             writes.limitGrowth(leadership.proposer().space().level());
         }
         if (shared.isEmpty()) {
-context.historyRules().of(watermark).covering(key).ifPresent(writes::keepHistory);
-}
-this.watermark = watermark;
+            context.historyRules().of(watermark).covering(key).ifPresent(writes::keepHistory);
+        }
+        this.watermark = watermark;
         this.memory = context.memory();
         this.stateForReads = writes.state();
     }

@@ -139,24 +139,26 @@ class HistoryRecorderTest {
     }
 
     @Test
-void aDeleteOnExhaustedDisksKeepsNoValue() {
-apply(put("1"));
-disks = DiskLevel.EXHAUSTED;
-apply(new Action.Delete());
+    void aDeleteOnExhaustedDisksKeepsNoValue() {
+        apply(put("1"));
+        disks = DiskLevel.EXHAUSTED;
+        apply(new Action.Delete());
 
-assertEquals(Verdict.TRUNCATED, verdictOnLastChange());
-}
+        assertEquals(Verdict.TRUNCATED, verdictOnLastChange());
+    }
 
-@Test
-void anUndoToTheOldestVersionCanBeRepeated() {
-apply(put("1"));
-long good = now;
-apply(put("2"), put("3"), put("4"), put("5"), new Action.Revert(5, 1));
+    @Test
+    void anUndoToTheOldestVersionCanBeRepeated() {
+        apply(put("1"));
+        long good = now;
+        apply(put("2"), put("3"), put("4"), put("5"), new Action.Revert(5, 1));
 
-assertEquals(Verdict.UNCHANGED, KeyUndo.of(history(), Optional.of(good)).orElseThrow().verdict(now));
-}
+        assertEquals(
+                Verdict.UNCHANGED,
+                KeyUndo.of(history(), Optional.of(good)).orElseThrow().verdict(now));
+    }
 
-@Test
+    @Test
     void aWriteWithoutARuleDropsTheHistory() {
         apply(put("1"), put("2"));
         keeps = false;
@@ -191,10 +193,10 @@ assertEquals(Verdict.UNCHANGED, KeyUndo.of(history(), Optional.of(good)).orElseT
                 row.state(),
                 0);
         batch.limitGrowth(disks);
-if (keeps) {
+        if (keeps) {
             batch.keepHistory(RULE);
         }
-        
+
         batch.expireIfDue();
         List<OperationOutcome> outcomes = Stream.of(actions)
                 .map(action -> ConsensusFixtures.operation(
