@@ -48,14 +48,16 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
     private static final String COLUMNS =
             """
-            %s as state, %s as digest, octet_length(value) as size, case when $8 then value end as value,
+            %s as state, case when $8 then %s end as digest,
+            octet_length(value) as size, case when $8 then value end as value,
             case when $8 then coalesce(octet_length(value), 0) else 0 end
               + case when %s then octet_length(state) else 0 end as bytes""".formatted(StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED);
 
     /** A row with a history may be due although its value has not expired. */
     private static final String IS_LISTED =
             """
-            (r.value is not null and (r.due_at is null or %s not between 1 and $7 or $10 and %s)
+            (r.value is not null
+              and (r.due_at is null or r.due_at > $7 or %s not between 1 and $7 or $10 and %s)
               or $11 and %s)""".formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, StateColumn.HAS_HISTORY);
 
     private static final String BY_PARTITION = """
@@ -80,7 +82,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
               ) e
             ) i left join lateral (select fill from partitions where partition = i.partition offset 0) p on true
               left join lateral (select %2$s from rows r where %3$s and %4$s limit 1) r on true
-            where r.digest is not null or i.surplus""";
+            where r.bytes is not null or i.surplus""";
 
     /** Descends the primary key once for each partition. */
     static ListQuery byPartition(boolean reverse) {

@@ -167,3 +167,6 @@ exception when data_corrupted then
   return array[0, 0, 0];
 end
 $$;
+
+-- A state with a history is large, and each write replaces it. Compressing it costs more than it saves.
+alter table rows alter column state set storage external;
