@@ -1,0 +1,12 @@
+# The tools for development and CI, on the oldest supported Python.
+name: trivet-client
+channels: [conda-forge]
+dependencies:
+  - python=3.10
+  - urllib3=2
+  - pip
+  - python-build
+  - hatchling=1
+  - pytest=9
+  - mypy=1.20
+  - ruff=0.16

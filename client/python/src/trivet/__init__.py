@@ -1,0 +1,36 @@
+"""A client for Trivet, the fault-tolerant key-value store. Start with the class `Trivet`."""
+
+from ._batch import Batch
+from ._client import Trivet
+from ._errors import (
+    BatchError,
+    ConditionFailedError,
+    LimitExceededError,
+    LockTimeoutError,
+    NotDoneError,
+    OutcomeUnknownError,
+    TrivetError,
+)
+from ._lock import Lease
+from ._transaction import Transaction, TransactionResult
+from ._values import Entry, WriteResult
+from ._watch import Event, Watch
+
+__all__ = [
+    "Batch",
+    "BatchError",
+    "ConditionFailedError",
+    "Entry",
+    "Event",
+    "Lease",
+    "LimitExceededError",
+    "LockTimeoutError",
+    "NotDoneError",
+    "OutcomeUnknownError",
+    "Transaction",
+    "TransactionResult",
+    "Trivet",
+    "TrivetError",
+    "Watch",
+    "WriteResult",
+]

@@ -1,0 +1,131 @@
+import time
+from collections import deque
+from itertools import islice
+from typing import Any
+
+from urllib3 import BaseHTTPResponse
+
+from ._certainty import Certainty
+from ._errors import BatchError, NotDoneError, OutcomeUnknownError, TrivetError, is_temporary, problem_of
+from ._operations import Operation, Writes
+from ._transport import SHORTEST_ATTEMPT, Request, Transport, node_time
+from ._values import Json, to_json
+
+_ROUND_OPERATIONS = 250
+_ROUND_BYTES = 1 << 20
+
+
+class Batch(Writes["Batch", "Batch", "Batch"]):
+    """Collects operations to send them in few requests. Each succeeds or fails on its own."""
+
+    def __init__(self, transport: Transport) -> None:
+        self._transport = transport
+        self._operations: list[Operation] = []
+
+    def _submit(self, operation: Operation) -> "Batch":
+        self._operations.append(operation)
+        return self
+
+    def get(self, key: str) -> "Batch":
+        return self._submit(Operation("get", key))
+
+    def execute(self) -> list[Any]:
+        """Returns the result of each operation, as from a single call. Raises a `BatchError` if any has failed."""
+        results = _Rounds(self._transport, self._operations).run()
+        failures = [result for result in results if isinstance(result, TrivetError)]
+        if failures:
+            message = f"{len(failures)} of {len(results)} operations have failed, and the others are done."
+            error = BatchError(f"{message} The attribute 'results' has each outcome.", "batch-failed")
+            error.results = results
+            raise error from failures[0]
+        return results
+
+
+class _Rounds:
+    """A round has at most one operation for each key. Otherwise a retry could run after its successor."""
+
+    def __init__(self, transport: Transport, operations: list[Operation]) -> None:
+        self._transport = transport
+        self._operations = operations
+        self._certainties = [Certainty(writes=operation.name != "get") for operation in operations]
+        self._results: dict[int, Any] = {}
+        self._last_problem = NotDoneError("No node has completed the operation in time.", "unreachable")
+        self._queues: dict[str, deque[int]] = {}
+        for index, operation in enumerate(operations):
+            self._queues.setdefault(operation.key, deque()).append(index)
+
+    def run(self) -> list[Any]:
+        progress_at, failures = time.monotonic(), 0
+        try:
+            while self._queues:
+                left = progress_at + self._transport.timeout - time.monotonic()
+                if failures and left < SHORTEST_ATTEMPT:
+                    raise self._last_problem
+                finished = len(self._results)
+                self._send(self._next_round(), left, patience=2 ** min(failures, 4))
+                if len(self._results) > finished:
+                    progress_at, failures = time.monotonic(), 0
+                else:
+                    failures += 1
+                    self._transport.back_off(failures)
+        except NotDoneError as problem:
+            for index, certainty in enumerate(self._certainties):
+                self._results.setdefault(index, certainty.failure(problem))
+        return [self._results[index] for index in range(len(self._operations))]
+
+    def _next_round(self) -> list[int]:
+        indexes: list[int] = []
+        size = 0
+        for queue in islice(self._queues.values(), _ROUND_OPERATIONS):
+            size += len(self._operations[queue[0]].value or b"")
+            if indexes and size > _ROUND_BYTES:
+                break
+            indexes.append(queue[0])
+        return indexes
+
+    def _send(self, indexes: list[int], timeout: float, patience: float) -> None:
+        def decode(response: BaseHTTPResponse) -> tuple[dict[int, Any], float | None]:
+            answers = zip(indexes, response.json()["results"], strict=True)
+            return {index: self._decode(index, answer) for index, answer in answers}, node_time(response)
+
+        body = to_json({"operations": [self._encode(index) for index in indexes]})
+        request = Request("POST", "/v1/batch", body=body, certainty=Certainty(writes=True), patience=patience)
+        try:
+            results, now = self._transport.retry(request, decode, timeout)
+        finally:
+            if request.certainty.in_doubt:
+                for index in indexes:
+                    self._certainties[index].add_doubt()
+        for index, result in results.items():
+            if not isinstance(result, NotDoneError):
+                self._finish(index, result)
+                continue
+            certainty = self._certainties[index]
+            certainty.note(result)
+            is_response_full = result.status == 413 and not certainty.writes
+            if is_temporary(result):
+                self._last_problem = result
+                self._transport.avoid(request.sent_to)
+            elif not is_response_full and not certainty.renew_key(result, self._transport.clock, now):
+                self._finish(index, certainty.failure(result))
+
+    def _encode(self, index: int) -> Json:
+        operation, certainty = self._operations[index], self._certainties[index]
+        if not certainty.writes:
+            return operation.encode()
+        certainty.key = certainty.key or self._transport.clock.new_key()
+        return {**operation.encode(), **operation.conditions, "idempotency_key": certainty.key}
+
+    def _decode(self, index: int, answer: Json) -> Any:
+        if answer["status"] < 300 or answer["status"] == 404:
+            return self._operations[index].decode(answer)
+        return problem_of(answer["status"], answer["problem"])
+
+    def _finish(self, index: int, result: Any) -> None:
+        key = self._operations[index].key
+        queue = self._queues[key]
+        self._results[queue.popleft()] = result
+        while queue and isinstance(result, OutcomeUnknownError):
+            self._results[queue.pop()] = NotDoneError("An earlier write to this key has an unknown outcome.", "skipped")
+        if not queue:
+            del self._queues[key]

@@ -1,0 +1,60 @@
+from typing import Any
+
+_URN = "urn:trivet:problem:"
+
+
+class TrivetError(Exception):
+    """A call has failed. `type` names the cause, and `details` has the fields of the server's error, if any."""
+
+    def __init__(self, message: str, type: str = "", status: int = 0, details: dict[str, Any] | None = None) -> None:
+        super().__init__(message)
+        self.type = type
+        self.status = status
+        self.details = details or {}
+
+
+class NotDoneError(TrivetError):
+    """The call has changed nothing, and never will. You can safely call again."""
+
+
+class ConditionFailedError(NotDoneError):
+    """A condition did not hold. For a transaction, `details["failed_condition"]` is its position."""
+
+
+class LimitExceededError(NotDoneError):
+    """An increment would have passed its `min` or `max`."""
+
+
+class LockTimeoutError(NotDoneError):
+    """Others have held the lock for the whole wait."""
+
+
+class OutcomeUnknownError(TrivetError):
+    """The write may have been applied, or may still be. Read the data before you write again."""
+
+
+class BatchError(TrivetError):
+    """Some operations of a batch have failed. `results` has the result or the error of each operation."""
+
+    results: list[Any]
+
+
+_CLASSES = {
+    "precondition-failed": ConditionFailedError,
+    "limit-exceeded": LimitExceededError,
+    "lock-timeout": LockTimeoutError,
+}
+
+
+def problem_of(status: int, body: object) -> NotDoneError:
+    """Returns the failure of one attempt. `Certainty` decides what it means for the whole call."""
+    if isinstance(body, dict) and str(body.get("type")).startswith(_URN):
+        name = body["type"].removeprefix(_URN)
+        return _CLASSES.get(name, NotDoneError)(body.get("detail", name), name, status, body)
+    message = f"The response with the status {status} is not from Trivet. Check the URL, its scheme and any proxy."
+    return NotDoneError(message, "unexpected-response", status)
+
+
+def is_temporary(error: TrivetError) -> bool:
+    is_server_fault = error.status >= 500 and error.type != "disk-full"
+    return is_server_fault or error.status in (408, 429) or error.type == "unreachable"

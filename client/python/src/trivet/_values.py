@@ -1,0 +1,91 @@
+import base64
+import json
+import math
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+from urllib.parse import quote
+
+Duration = float | timedelta
+Json = dict[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class WriteResult:
+    """The state of a key after a put. Pass `etag` as `if_match` to replace exactly this value."""
+
+    etag: str
+    version: int
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A key with its value. The `repr` leaves out the value, which may be large or secret."""
+
+    key: str
+    value: bytes = field(repr=False)
+    etag: str
+    version: int
+    content_type: str | None
+    expires_at: datetime | None
+
+    @property
+    def text(self) -> str:
+        return self.value.decode()
+
+    def json(self) -> Any:
+        return json.loads(self.value)
+
+
+def entry_of(item: Json) -> Entry:
+    value = item["value"]
+    data = value["text"].encode() if "text" in value else base64.b64decode(value["base64"])
+    return Entry(item["key"], data, item["etag"], item["version"], item.get("type"), time_of(item.get("expires_at")))
+
+
+def time_of(text: str | None) -> datetime | None:
+    return datetime.fromisoformat(text.replace("Z", "+00:00")) if text else None
+
+
+def to_json(value: object) -> bytes:
+    return json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode()
+
+
+def path_segment(key: str) -> str:
+    """Encodes slashes and dots too, because proxies rewrite paths such as /../."""
+    return quote(key, safe="").replace(".", "%2E")
+
+
+def check_key(key: str, name: str = "key", shortest: int = 1) -> str:
+    if not isinstance(key, str):
+        raise TypeError(f"{name} must be a str, not {type(key).__name__}.")
+    if not shortest <= len(key.encode()) <= 1024:
+        raise ValueError(f"{name} must have {shortest} to 1,024 bytes of UTF-8.")
+    return key
+
+
+def check_integer(number: int, name: str) -> int:
+    if not isinstance(number, int) or isinstance(number, bool):
+        raise TypeError(f"{name} must be an int, not {type(number).__name__}.")
+    if not -(2**63) <= number < 2**63:
+        raise ValueError(f"{name} must fit into 64 bits.")
+    return number
+
+
+def check_header(text: str, name: str) -> str:
+    if not (isinstance(text, str) and text.strip() and text.isascii() and text.isprintable()):
+        raise ValueError(f"{name} must be a str of printable ASCII characters, and not empty.")
+    return text
+
+
+def check_seconds(duration: Duration, name: str, shortest: float) -> float:
+    seconds = duration.total_seconds() if isinstance(duration, timedelta) else duration
+    if not isinstance(seconds, int | float):
+        raise TypeError(f"{name} must be a number of seconds or a timedelta, not {type(duration).__name__}.")
+    if not shortest <= seconds < math.inf:
+        raise ValueError(f"{name} must be finite, and at least {shortest} s.")
+    return seconds
+
+
+def format_seconds(seconds: float) -> str:
+    return f"{round(seconds * 1000)}ms"
