@@ -1,0 +1,169 @@
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { createSecureContext } from "node:tls";
+import { type CallOptions, check, checkHeader, checkOptions, checkRange, DAY_MS } from "./arguments.js";
+import { closedError, isTemporary, localProblem, notDone, type Problem, serverProblem } from "./errors.js";
+import { IdempotencyKeys, type WriteCertainty } from "./idempotency.js";
+import { type Attempt, RemoteNode, type Reply } from "./node.js";
+import { decodeJson, encodeQuery, type Query } from "./wire.js";
+
+export interface TrivetOptions {
+  /** The addresses of several nodes. The default is `TRIVET_URL`, or else `http://127.0.0.1:8000`. */
+  urls?: string | readonly string[] | undefined;
+  /** The default is `TRIVET_TOKEN`. */
+  token?: string | undefined;
+  /** A PEM file of the authorities to trust. The default is `TRIVET_CACERT`, or else Node's authorities. */
+  cacert?: string | undefined;
+  /** The PEM file of a client certificate. The default is `TRIVET_CERT`. */
+  cert?: string | undefined;
+  /** The PEM file of that certificate's private key. The default is `TRIVET_KEY`. */
+  key?: string | undefined;
+  /** The limit for each request with its retries. The default is 10 s. */
+  timeoutMs?: number | undefined;
+}
+
+export interface Call<T> extends CallOptions {
+  method: "GET" | "PUT" | "POST" | "DELETE";
+  path: string;
+  /** A slow call gets more time at its first node. Locks and watches never wait for a free connection. */
+  kind?: "slow" | "lock" | "watch" | undefined;
+  query?: Query;
+  headers?: Record<string, string | undefined>;
+  body?: Buffer;
+  write?: WriteCertainty | undefined;
+  /** The node may wait for a lock until this time. All times are those of `performance.now()`. */
+  waitUntil?: number | undefined;
+  deadline?: number | undefined;
+  /** Also receives the 404 for an absent key or lease. If it throws, the response is not from Trivet. */
+  decode(reply: Reply, sentAt: number, node: RemoteNode): T;
+}
+
+const MIN_NODE_TIMEOUT_MS = 100;
+const FIRST_NODE_TIMEOUT_MS = 1_200;
+const MAX_NODE_TIMEOUT_MS = 20_000;
+/** The time for a node's explanation of its timeout to arrive. */
+const RESPONSE_MS = 200;
+/** A retry with less time could only turn "not done" into "unknown". */
+export const MIN_RETRY_MS = MIN_NODE_TIMEOUT_MS + RESPONSE_MS;
+
+/** Sends a call to one node after another, until the call has a result or its time is over. */
+export class Cluster {
+  readonly keys = new IdempotencyKeys();
+  readonly timeoutMs: number;
+  readonly #nodes: RemoteNode[];
+  readonly #authorization: string | undefined;
+  readonly #closed = new AbortController();
+
+  constructor(options: TrivetOptions) {
+    checkOptions(options, ["urls", "token", "cacert", "cert", "key", "timeoutMs"]);
+    const { env } = process;
+    const { urls = env.TRIVET_URL || "http://127.0.0.1:8000", token = env.TRIVET_TOKEN } = options;
+    const { cacert = env.TRIVET_CACERT, cert = env.TRIVET_CERT, key = env.TRIVET_KEY } = options;
+    check(!cert === !key, "A client certificate needs both 'cert' and 'key'.");
+    const read = (file?: string) => (file ? readFileSync(file) : undefined);
+    const tls = createSecureContext({ ca: read(cacert), cert: read(cert), key: read(key) });
+    this.#nodes = (typeof urls === "string" ? urls.split(",") : urls).map((url) => new RemoteNode(url.trim(), tls));
+    check(new Set(this.#nodes.map(({ url }) => url.protocol)).size === 1, "'urls' needs URLs, all with one scheme.");
+    this.#authorization = token ? `Bearer ${checkHeader("token", token.trim())}` : undefined;
+    this.timeoutMs = checkRange("timeoutMs", options.timeoutMs ?? 10_000, MIN_NODE_TIMEOUT_MS, DAY_MS);
+  }
+
+  get nodes(): RemoteNode[] {
+    return this.#nodes.toSorted((a, b) => a.rank - b.rank);
+  }
+
+  async call<T>(call: Call<T>): Promise<T> {
+    const deadline = call.deadline ?? (call.waitUntil ?? performance.now()) + this.timeoutMs;
+    const failedNodes = new Set<RemoteNode>();
+    this.throwIfAborted(call.signal);
+    for (let count = 1; ; count++) {
+      if (failedNodes.size === this.#nodes.length) failedNodes.clear();
+      const node = this.nodes.find((each) => !failedNodes.has(each))!;
+      const outcome = await this.#send(node, call, this.#prepare(call, count, deadline));
+      if ("result" in outcome) return outcome.result;
+      const { problem, date } = outcome;
+      const canRetry = call.write?.recover(problem, date) ?? isTemporary(problem);
+      this.throwIfAborted(call.signal, call.write);
+      if (isTemporary(problem)) {
+        node.demote();
+        failedNodes.add(node);
+      }
+      const pauseMs = count <= 2 && problem.type !== "overloaded" ? 0 : backoffMs(count);
+      if (!canRetry || performance.now() + pauseMs + MIN_RETRY_MS > deadline) {
+        throw call.write?.toError(problem) ?? notDone(problem);
+      }
+      await sleep(pauseMs);
+      this.throwIfAborted(call.signal, call.write);
+    }
+  }
+
+  #prepare(call: Call<unknown>, count: number, deadline: number): Attempt {
+    const now = performance.now();
+    const waitMs = call.waitUntil === undefined ? 0 : Math.max(MIN_NODE_TIMEOUT_MS, Math.ceil(call.waitUntil - now));
+    // A node gets only part of the time, because it may be cut off from a cluster that works.
+    const leftMs = deadline - now - waitMs - RESPONSE_MS;
+    const partMs = call.kind === "slow" ? (leftMs * 2) / 3 : FIRST_NODE_TIMEOUT_MS * count;
+    const timeoutMs = Math.ceil(Math.max(MIN_NODE_TIMEOUT_MS, Math.min(partMs, leftMs, MAX_NODE_TIMEOUT_MS)));
+    const timeout = call.kind === "watch" ? undefined : `${timeoutMs}ms`;
+    const query = { ...call.query, timeout, wait: waitMs > 0 ? `${waitMs}ms` : undefined };
+    const headers = { authorization: this.#authorization, "idempotency-key": call.write?.key, ...call.headers };
+    return {
+      method: call.method,
+      path: `${call.path}?${encodeQuery(query)}`,
+      headers: Object.fromEntries(Object.entries(headers).filter(([, value]) => value !== undefined)),
+      body: call.body,
+      unqueued: call.kind === "lock" || call.kind === "watch",
+      patience: Math.ceil(count / this.#nodes.length),
+      limitMs: waitMs + timeoutMs + RESPONSE_MS,
+      deadline,
+      signals: call.signal ? [call.signal, this.#closed.signal] : [this.#closed.signal],
+    };
+  }
+
+  async #send<T>(node: RemoteNode, call: Call<T>, attempt: Attempt): Promise<Outcome<T>> {
+    const startedAt = performance.now();
+    let reply: Reply | undefined;
+    try {
+      reply = await node.send(attempt);
+      const problem = reply.status < 300 ? undefined : readProblem(reply);
+      if (problem && problem.type !== "no-such-key" && problem.type !== "no-such-lease") {
+        return { problem, date: reply.message.headers.date };
+      }
+      return { result: call.decode(reply, startedAt, node) };
+    } catch (error) {
+      if (call.write && attempt.sentAt !== undefined) call.write.inDoubt = true;
+      if (reply) return { problem: serverProblem(reply.status) };
+      const { message, code } = error as NodeJS.ErrnoException;
+      const detail = `The last attempt failed at ${node.url.origin} (${message || code}). Check the URLs and nodes.`;
+      return { problem: localProblem("unreachable", detail) };
+    }
+  }
+
+  throwIfAborted(callersSignal: AbortSignal | undefined, write?: WriteCertainty): void {
+    const signal = callersSignal?.aborted ? callersSignal : this.#closed.signal;
+    if (signal.aborted && write?.inDoubt) {
+      throw write.toError(localProblem("aborted", "The call was aborted."), { cause: signal.reason });
+    }
+    signal.throwIfAborted();
+  }
+
+  close(): void {
+    this.#closed.abort(closedError());
+    this.#nodes.forEach((node) => node.close());
+  }
+}
+
+type Outcome<T> = { result: T } | { problem: Problem; date?: string | undefined };
+
+function readProblem({ status, body }: Reply): Problem {
+  try {
+    return serverProblem(status, decodeJson(body));
+  } catch {
+    return serverProblem(status);
+  }
+}
+
+/** Returns a random pause that doubles with each failure. It stays short, because an abort does not end it. */
+export function backoffMs(failures: number): number {
+  return (Math.min(250, 5 * 2 ** failures) * (1 + Math.random())) / 2;
+}

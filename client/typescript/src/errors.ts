@@ -1,0 +1,59 @@
+/** The server's error, as `openapi.yaml` describes it. The `type` lacks its start, `urn:trivet:problem:`. */
+export interface Problem {
+  readonly type: string;
+  readonly detail: string;
+  /** The HTTP status, or 0 if the problem arose in the client. */
+  readonly status: number;
+  readonly [field: string]: unknown;
+}
+
+export class TrivetError extends Error {
+  override readonly name = this.constructor.name;
+  readonly problem: Problem;
+
+  constructor(problem: Problem, message = problem.detail, options?: ErrorOptions) {
+    super(message, options);
+    this.problem = problem;
+  }
+}
+
+/** The call has changed nothing, and never will. */
+export class NotDoneError extends TrivetError {}
+/** A condition did not hold. In a transaction, `problem.failed_condition` is its position. */
+export class ConditionFailedError extends NotDoneError {}
+/** An increment would have passed its `min` or `max`. */
+export class LimitExceededError extends NotDoneError {}
+/** Others held the lock during the whole wait. */
+export class LockTimeoutError extends NotDoneError {}
+/** The write may have been applied, or may still be. A new call could apply it a second time. */
+export class OutcomeUnknownError extends TrivetError {}
+/** The lease has ended, so somebody else may hold the lock. */
+export class LockLostError extends TrivetError {}
+
+const URN = "urn:trivet:problem:";
+
+export function localProblem(type: string, detail: string): Problem {
+  return { type, detail, status: 0 };
+}
+
+export function serverProblem(status: number, body?: Partial<Problem>): Problem {
+  if (typeof body?.type === "string" && body.type.startsWith(URN)) {
+    return { detail: body.type, ...body, status, type: body.type.slice(URN.length) };
+  }
+  const detail = `The response with the status ${status} is unexpected. Check the URL, its scheme, and any proxy.`;
+  return { type: "unexpected-response", detail, status };
+}
+
+export function isTemporary({ status, type }: Problem): boolean {
+  return type === "unreachable" || (status >= 500 && type !== "disk-full") || status === 408 || status === 429;
+}
+
+export function notDone(problem: Problem): NotDoneError {
+  if (problem.type === "precondition-failed") return new ConditionFailedError(problem);
+  if (problem.type === "limit-exceeded") return new LimitExceededError(problem);
+  return new NotDoneError(problem, problem.status === 0 ? `Not done: ${problem.detail}` : problem.detail);
+}
+
+export function closedError(): NotDoneError {
+  return notDone(localProblem("closed", "The client is closed."));
+}

@@ -1,0 +1,139 @@
+import type { IncomingMessage } from "node:http";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type CallOptions, check } from "./arguments.js";
+import type { Trivet } from "./client.js";
+import { backoffMs, type Cluster } from "./cluster.js";
+import { isTemporary, localProblem, notDone, NotDoneError } from "./errors.js";
+import { isEventStream, onAbort, type RemoteNode } from "./node.js";
+import { Entry, type Item } from "./wire.js";
+
+export interface WatchOptions extends CallOptions {
+  /** Starts with a `reset`, and so reports the keys that already exist. */
+  existing?: boolean | undefined;
+}
+
+export type WatchEvent =
+  | { type: "put"; key: string; entry: Entry }
+  | { type: "delete" | "expire"; key: string }
+  /** Forget all keys. A `put` for each existing key follows, and then `ready`. */
+  | { type: "reset" }
+  /** The watch is connected, and reports every later change. */
+  | { type: "ready" }
+  /** The watch has lost its node, and connects again. Your state may be stale until the next `ready`. */
+  | { type: "interrupted"; error: NotDoneError };
+
+const HEARTBEAT_MS = 500;
+const SILENT_HEARTBEATS = 3;
+/** A watch fails if so many streams end before its first `ready`, as behind a proxy that buffers them. */
+const MAX_FIRST_STREAMS = 5;
+
+type Frame = Partial<Record<string, string>>;
+
+/** An event id counts only after the caller has taken everything before it. So a new stream can always resume there. */
+export async function* watch(db: Trivet, cluster: Cluster, prefix: string, options: WatchOptions) {
+  const { signal, existing } = options;
+  let lastId: string | undefined;
+  let started = false;
+  for (let failures = 1; ; failures++) {
+    let ready = false;
+    try {
+      for await (const { event, data = "{}", id } of stream(cluster, prefix, lastId, signal)) {
+        cluster.throwIfAborted(signal);
+        const item: Item & { resumed?: boolean } = JSON.parse(data);
+        // A reset before "ready" needs no action, because "ready" then reports the gap too.
+        if (event === "ready" || (event === "reset" && ready)) {
+          const mustList = (started || existing) && !item.resumed;
+          started = ready = true;
+          if (mustList) {
+            lastId = undefined;
+            yield* listAll(db, prefix, signal);
+          }
+          failures = 1;
+          yield { type: "ready" } as const;
+        } else if (ready || lastId !== undefined) {
+          const change = await toChange(db, event, item, signal);
+          if (change) yield change;
+        }
+        if (ready && id) lastId = id;
+      }
+    } catch (error) {
+      cluster.throwIfAborted(signal);
+      if (!(error instanceof NotDoneError)) throw error;
+      const { status, type } = error.problem;
+      // A proxy may send any error while its nodes restart.
+      const fromProxy = type === "unexpected-response" && status !== 401 && status !== 403;
+      const canRetry = type === "stream-ended" || (started && (isTemporary(error.problem) || fromProxy));
+      if (lastId !== undefined && (status === 400 || status === 414)) lastId = undefined;
+      else if (!canRetry || (!started && failures === MAX_FIRST_STREAMS)) throw error;
+      if (ready) yield { type: "interrupted", error } as const;
+      await sleep(backoffMs(failures));
+    }
+  }
+}
+
+async function* listAll(db: Trivet, prefix: string, signal?: AbortSignal): AsyncGenerator<WatchEvent> {
+  yield { type: "reset" };
+  for await (const entry of db.list(prefix, { signal })) yield { type: "put", key: entry.key, entry };
+}
+
+async function toChange(db: Trivet, type: unknown, item: Item, signal?: AbortSignal): Promise<WatchEvent | undefined> {
+  const { key } = item;
+  if (type === "delete" || type === "expire") return { type, key };
+  if (type !== "put") return undefined;
+  // Events lack large values. If the key is gone by now, a later event says why.
+  const entry = item.value ? new Entry(item) : await db.get(key, { signal });
+  return entry && { type, key, entry };
+}
+
+/** Reads the events of one connection, and always ends with an error. */
+async function* stream(cluster: Cluster, prefix: string, since?: string, signal?: AbortSignal): AsyncGenerator<Frame> {
+  const [message, node] = await cluster.call({
+    method: "GET",
+    path: "/v1/watch",
+    kind: "watch",
+    query: { prefix, since, values: true, heartbeat: `${HEARTBEAT_MS}ms` },
+    signal,
+    decode({ message }, _sentAt, node): [IncomingMessage, RemoteNode] {
+      check(isEventStream(message), "The response must be an event stream.");
+      return [message, node];
+    },
+  });
+  const stopListening = onAbort(signal ? [signal] : [], () => message.destroy());
+  let reason = "the node has closed it";
+  try {
+    signal?.throwIfAborted();
+    yield* readFrames(message);
+  } catch (error) {
+    reason = String(error);
+  } finally {
+    stopListening();
+    message.destroy();
+  }
+  cluster.throwIfAborted(signal);
+  node.demote();
+  throw notDone(localProblem("stream-ended", `The stream from ${node.url.origin} has ended (${reason}).`));
+}
+
+/** Reads only on demand. So silence counts only while the caller waits for an event. */
+async function* readFrames(message: IncomingMessage): AsyncGenerator<Frame> {
+  const chunks: AsyncIterator<string> = message.setEncoding("utf8")[Symbol.asyncIterator]();
+  let frame: Frame = {};
+  let partialLine = "";
+  while (true) {
+    let missed = 0;
+    const ticker = setInterval(() => {
+      if (++missed === SILENT_HEARTBEATS) message.destroy(new Error("no heartbeat"));
+    }, HEARTBEAT_MS);
+    const chunk = await chunks.next().finally(() => clearInterval(ticker));
+    if (chunk.done) return;
+    const lines = (partialLine + chunk.value).split(/\r?\n/);
+    partialLine = lines.pop()!;
+    for (const line of lines) {
+      const colon = line.indexOf(":");
+      if (colon > 0) frame[line.slice(0, colon)] = line.slice(colon + 1).trim();
+      if (line !== "") continue;
+      yield frame;
+      frame = {};
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import type { Problem } from "./errors.js";
+
+/** A key in a list, an event, or the results of a batch or a transaction. */
+export interface Item {
+  key: string;
+  etag: string;
+  version: number;
+  type: string;
+  expires_at?: string | undefined;
+  value?: { text: string } | { base64: string };
+  status?: number;
+  counter?: string;
+  problem?: Problem;
+}
+
+export type Query = Record<string, string | number | bigint | boolean | undefined>;
+
+/** Encodes dots too, because proxies rewrite paths such as `/..`. */
+export function encodePath(text: string): string {
+  return encodeURIComponent(text).replaceAll(".", "%2E");
+}
+
+export function encodeQuery(query: Query): string {
+  return Object.entries(query)
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeURIComponent(String(value))}`))
+    .join("&");
+}
+
+// JSON.parse rounds 64-bit numbers, so they pass through it as strings. The two patterns cannot match inside a key or
+// a value, because quotes are escaped there.
+export function decodeJson<T>(body: Buffer): T {
+  return JSON.parse(body.toString().replace(/"(counter|fencing_number)":\s*(-?\d+)/g, '"$1":"$2"'));
+}
+
+export function encodeJson(body: object): Buffer {
+  return Buffer.from(JSON.stringify(body).replace(/"(by|min|max|fencing_number)":"(-?\d+)"/g, '"$1":$2'));
+}
+
+/** One state of a key. */
+export class Entry {
+  readonly key: string;
+  /** Changes whenever the value is written. Pass it as `ifMatch` for a compare-and-set. */
+  readonly etag: string;
+  /** Is 1 for a new key, and one more after each change. */
+  readonly version: number;
+  readonly contentType: string;
+  readonly expiresAt: Date | undefined;
+  readonly value: Uint8Array;
+
+  /** @internal */
+  constructor(item: Item, value = decodeValue(item.value!)) {
+    this.key = item.key;
+    this.etag = item.etag;
+    this.version = item.version;
+    this.contentType = item.type;
+    this.expiresAt = item.expires_at === undefined ? undefined : new Date(item.expires_at);
+    this.value = value;
+  }
+
+  /** Throws a `TypeError` if the value is not UTF-8. */
+  text(): string {
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(this.value);
+  }
+
+  /** Parses the value, without checking that it is a `T`. */
+  json<T = unknown>(): T {
+    return JSON.parse(this.text());
+  }
+}
+
+function decodeValue(value: NonNullable<Item["value"]>): Buffer {
+  return "text" in value ? Buffer.from(value.text) : Buffer.from(value.base64, "base64");
+}

@@ -1,0 +1,62 @@
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
+import type { AddressInfo } from "node:net";
+import type { TestContext } from "node:test";
+import { Trivet, type TrivetOptions } from "../src/index.js";
+
+/** Connects with the cluster of `TRIVET_URL`. The key is new, and can also serve as a prefix. */
+export function connect(t: TestContext, options: TrivetOptions = {}) {
+  const db = new Trivet({ timeoutMs: 25_000, ...options });
+  t.after(() => db.close());
+  return { db, key: `typescript-test/${randomUUID()}` };
+}
+
+/** One request at a proxy. */
+export class Exchange {
+  constructor(
+    readonly request: http.IncomingMessage,
+    readonly response: http.ServerResponse,
+  ) {}
+
+  /** Passes the request to the cluster, and by default the answer to the client. */
+  forward(onAnswer = (answer: http.IncomingMessage) => this.reply(answer)): void {
+    const { TRIVET_URL = "http://127.0.0.1:8000", TRIVET_CACERT } = process.env;
+    const url = TRIVET_URL.split(",")[0]!;
+    const { method, url: path, headers } = this.request;
+    const options = { method, path, headers, ca: TRIVET_CACERT && readFileSync(TRIVET_CACERT) };
+    const upstream = (url.startsWith("https") ? https : http).request(url, options, onAnswer);
+    this.response.on("close", () => upstream.destroy());
+    this.request.pipe(upstream).on("error", () => this.response.destroy());
+  }
+
+  reply(answer: http.IncomingMessage): void {
+    answer.pipe(this.response.writeHead(answer.statusCode!, answer.headers));
+  }
+
+  loseAnswer(): void {
+    this.forward(() => this.response.destroy());
+  }
+
+  refuse(status: number, type: string, fields: object = {}): void {
+    this.response.writeHead(status).end(JSON.stringify({ type: `urn:trivet:problem:${type}`, ...fields }));
+  }
+}
+
+/** Returns the URL of a proxy for the cluster. It counts the requests from 1, and leaves out health checks. */
+export async function proxy(t: TestContext, handle: (exchange: Exchange, count: number) => void): Promise<string> {
+  let count = 0;
+  const server = http.createServer((request, response) => {
+    if (request.url === "/health/ready") response.end();
+    else handle(new Exchange(request, response), ++count);
+  });
+  return listen(t, server);
+}
+
+export async function listen(t: TestContext, server: http.Server): Promise<string> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  t.after(() => server.close().closeAllConnections());
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
