@@ -90,6 +90,8 @@ def test_an_update_repeats_after_a_conflict(db: Trivet, key: str) -> None:
     assert db.update(key, add_one, default=0, ttl=600) == 21
     with pytest.raises(ValueError, match="expiry"):
         db.update(key, add_one)
+    with pytest.raises(TypeError, match="None"):
+        db.update(key, lambda number: None, ttl=600)
     assert db.snapshot(key)[key].json() == 21
 
 
@@ -137,8 +139,10 @@ def test_a_lock_outlasts_its_lease(db: Trivet, key: str) -> None:
 def test_closing_releases_locks_and_ends_watches(db: Trivet, key: str) -> None:
     with ThreadPoolExecutor() as threads, Trivet(timeout=25) as client:
         lease = client.lock("a", prefix=key, lease=600)
+        waiter = threads.submit(client.lock, "a", prefix=key, lease=600)
         events = threads.submit(list, client.watch(key + "quiet/"))
     assert events.exception() is None
+    assert isinstance(waiter.exception(), NotDoneError)
     assert lease.lost.is_set()
     with db.lock("a", prefix=key, wait=30) as successor:
         assert successor.fencing_number > lease.fencing_number

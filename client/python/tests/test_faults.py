@@ -4,11 +4,12 @@ import socket
 import subprocess
 import sys
 import time
+from unittest import mock
 
 import pytest
 from conftest import Proxy
 
-from trivet import BatchError, NotDoneError, OutcomeUnknownError, Trivet
+from trivet import BatchError, LockLostError, NotDoneError, OutcomeUnknownError, Trivet
 
 
 @pytest.mark.parametrize("fault", [None, 502, 503])
@@ -76,7 +77,7 @@ def test_a_wrong_clock_does_no_harm(key: str, monkeypatch: pytest.MonkeyPatch, e
 
 
 def test_a_holder_that_is_cut_off_learns_of_its_loss(proxied: Trivet, proxy: Proxy, key: str) -> None:
-    with proxied.lock("a", prefix=key, lease=1) as lease:
+    with pytest.raises(LockLostError), proxied.lock("a", prefix=key, lease=1) as lease:
         proxy.faults = itertools.repeat(None)
         assert lease.lost.wait(30)
         assert not lease.held
@@ -90,6 +91,14 @@ def test_a_broken_watch_misses_nothing(db: Trivet, proxied: Trivet, proxy: Proxy
         db.put(key, "missed")
         before = [event.type for event in itertools.takewhile(lambda event: not event.entry, events)]
     assert ("reset" in before) == forgets
+
+
+def test_a_watch_goes_on_after_an_interrupt(db: Trivet, key: str) -> None:
+    db.put(key, "x")
+    with db.watch(key, existing=True) as events:
+        with mock.patch.object(db, "list", side_effect=KeyboardInterrupt), pytest.raises(KeyboardInterrupt):
+            list(events)
+        assert next(event.key for event in events if event.entry) == key
 
 
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")

@@ -88,6 +88,8 @@ class Trivet(Writes[WriteResult, bool, int]):
             if old and old.expires_at and ttl is None:
                 raise ValueError(f"An update cannot keep the expiry of {key!r}. Nothing was changed. Pass a ttl.")
             value = change(old.json() if old else copy.deepcopy(default))
+            if value is None:
+                raise TypeError("change has returned None. Nothing was changed. Return the new value.")
             transaction = self.transaction()
             if old:
                 # A new expiry changes only the version. The ETag is needed too, because versions restart at a deletion.

@@ -33,6 +33,10 @@ class OutcomeUnknownError(TrivetError):
     """The write may have been applied, or may still be. Read the data before you write again."""
 
 
+class LockLostError(TrivetError):
+    """The lease was lost before its `with` block ended, so the block's work may have overlapped with another holder."""
+
+
 class BatchError(TrivetError):
     """Some operations of a batch have failed. `results` has the result or the error of each operation."""
 

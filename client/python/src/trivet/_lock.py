@@ -5,7 +5,7 @@ from uuid import uuid4
 from urllib3 import BaseHTTPResponse
 
 from ._certainty import Certainty
-from ._errors import LockTimeoutError, NotDoneError, is_temporary
+from ._errors import LockLostError, LockTimeoutError, NotDoneError, is_temporary
 from ._transport import Request, Transport, log
 from ._values import format_seconds, path_segment
 
@@ -54,8 +54,10 @@ class Lease:
     def __enter__(self) -> "Lease":
         return self
 
-    def __exit__(self, *exception: object) -> None:
+    def __exit__(self, error_type: object, *details: object) -> None:
         self.release()
+        if self.lost.is_set() and error_type is None:
+            raise LockLostError(f"The lock {self.name!r} was lost during your work. Check that work.", "lease-lost")
 
     def _acquire(self, wait: float, owner: str | None) -> "Lease":
         certainty = Certainty(writes=True, key=self.id)
@@ -67,6 +69,9 @@ class Lease:
                 self._send_release()
             raise
         self._transport.on_close.add(self._abandon)
+        if self._transport.closed.is_set():
+            self.release()
+            raise NotDoneError("The client is closed.", "closed")
         # The expiry has its own thread, because a renewal can hang, for example in a DNS lookup.
         for task in (self._keep_renewing, self._await_expiry):
             threading.Thread(target=task, name=f"trivet-lease-{self.name}", daemon=True).start()
@@ -91,7 +96,10 @@ class Lease:
             except NotDoneError as error:
                 may_pass = is_temporary(error) or error.type in ("lease-expired", "disk-full")
                 if not may_pass or time.monotonic() >= deadline:
-                    raise
+                    # Even after an unknown outcome, the caller certainly has no lease.
+                    reason = "The cluster did not confirm the request. Try again." if error.status == 504 else error
+                    message = f"The lock {self.name!r} was not acquired. {reason}"
+                    raise NotDoneError(message, error.type, error.status, error.details) from None
                 log.warning("The wait for the lock %r continues after a failure: %s", self.name, error)
                 self._transport.closed.wait(0.5)
 
@@ -129,8 +137,10 @@ class Lease:
         self.release()
 
     def _send_release(self) -> None:
+        request = self._request("DELETE", lease_id=self.id)
+        request.survives_close = True
         try:
-            self._transport.call(self._request("DELETE", lease_id=self.id), lambda response: None)
+            self._transport.call(request, lambda response: None)
         except NotDoneError as error:
             if error.type != "no-such-lease":
                 log.warning("The lock %r may stay until its lease expires. The release failed: %s", self.name, error)

@@ -39,6 +39,7 @@ class Request:
     patience: float = 1  # The seconds of silence after which the call moves to the next node.
     wait_until: float = 0  # The node may delay its answer until this time.
     stream: bool = False
+    survives_close: bool = False
     sent_at: float = 0
     sent_to: str = ""
 
@@ -85,17 +86,19 @@ class Transport:
         return self._on_close
 
     def close(self) -> None:
+        self.closed.set()
         for callback in self.on_close.copy():
             callback()
-        self.closed.set()
-        for pool in self._pools.values():
+        # A thread that still waits for a lock needs a pool to release a late grant.
+        pools, self._pools = self._pools, {url: self._new_pool(url) for url in self.urls}
+        for pool in pools.values():
             pool.close()
 
     def avoid(self, url: str) -> None:
         self.urls = (*(other for other in self.urls if other != url), url)
 
     def back_off(self, failures: int, longest: float = 0.5) -> None:
-        self.closed.wait(random.uniform(0.5, 1) * min(0.01 * 2 ** min(failures, 10), longest))
+        time.sleep(random.uniform(0.5, 1) * min(0.01 * 2 ** min(failures, 10), longest))
 
     def call(self, request: Request, decode: Callable[[BaseHTTPResponse], T], timeout: float | None = None) -> T:
         """Raises a `NotDoneError` or an `OutcomeUnknownError` unless a node answers with success."""
@@ -110,7 +113,7 @@ class Transport:
         deadline = max(time.monotonic(), request.wait_until) + timeout
         problems: dict[str, NotDoneError] = {}
         failures = 0
-        while not self.closed.is_set():
+        while request.survives_close or not self.closed.is_set():
             request.sent_at, request.sent_to = time.monotonic(), self.urls[0]
             left = deadline - request.sent_at
             if problems and left < SHORTEST_ATTEMPT:
@@ -130,7 +133,7 @@ class Transport:
             failures += 1
             # A busy key would reject a new idempotency key again after a long pause.
             if failures >= len(self.urls):
-                self.back_off(failures if request.certainty.key == key else 0, min(0.5, left / 10))
+                self.back_off(failures if request.certainty.key == key else 0, min(0.5, max(left, 0) / 10))
         raise NotDoneError("The client is closed.", "closed")
 
     def _attempt(self, request: Request, decode: Callable[[BaseHTTPResponse], T], patience: float) -> T:

@@ -47,13 +47,21 @@ class Watch(Iterator[Event]):
         self._start_by = time.monotonic() + transport.timeout
         self._source = self._follow()
         # The first event proves that a node reports every later change.
-        self._events = chain(list(islice(self._source, 1)), self._source)
-        transport.on_close.add(self.close)
+        self._events: Iterator[Event] = chain(list(islice(self._source, 1)), self._source)
+
+    @property
+    def closed(self) -> bool:
+        return self._closed or self._transport.closed.is_set()
 
     def __next__(self) -> Event:
         with self._reading:
-            event = next(self._events)
-        if self._closed:
+            try:
+                event = next(self._events)
+            except BaseException:
+                # An exception such as KeyboardInterrupt ends a generator, but the caller may want to go on.
+                self._events = self._source = self._follow()
+                raise
+        if self.closed:
             self.close()
             raise StopIteration
         return event
@@ -61,7 +69,6 @@ class Watch(Iterator[Event]):
     def close(self) -> None:
         """Ends the iteration. If another thread waits for an event, it notices at the node's next heartbeat."""
         self._closed = True
-        self._transport.on_close.discard(self.close)
         if self._reading.acquire(blocking=False):
             self._source.close()
             self._reading.release()
@@ -73,14 +80,14 @@ class Watch(Iterator[Event]):
         self.close()
 
     def _follow(self) -> Generator[Event, None, None]:
-        while not self._closed:
+        while not self.closed:
             query = {"prefix": self._prefix, "values": "true", "heartbeat": "1s", "since": self._last_id}
             request = Request("GET", "/v1/watch", query, stream=True)
             try:
                 with closing(self._transport.call(request, _check_stream)) as response:
                     yield from self._translate(response)
             except NotDoneError as error:
-                if self._closed:
+                if self.closed:
                     return
                 if self._last_id and error.status in (400, 414):
                     self._last_id = None  # The node cannot use this id, so the next stream starts with a list.
@@ -132,7 +139,7 @@ class Watch(Iterator[Event]):
         frame: dict[str, str] = {}
         try:
             for line in response:
-                if self._closed or time.monotonic() > self._start_by:
+                if self.closed or time.monotonic() > self._start_by:
                     raise NotDoneError("No node has started the watch in time.", "unreachable")
                 if line.strip():
                     name, _, value = line.decode(errors="replace").partition(":")
