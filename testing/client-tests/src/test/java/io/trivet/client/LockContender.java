@@ -8,7 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/** The Java process of {@link LockContestIT}. Its only argument is the URL of the protected resource. */
+/** A process of {@link LockContestIT}. Its only argument is the URL of the protected resource. */
 final class LockContender {
     private LockContender() {}
 

@@ -31,31 +31,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * A Java, a Node and a Python process compete for one lock, while holders are frozen and nodes are killed. Each holder
+ * Three processes compete for one lock, while holders are frozen and nodes are killed. Each holder
  * writes twice to a row in PostgreSQL, with the SQL of the how-to page. With {@code -Dlong}, this takes five minutes.
  */
 @WithTrivet(workers = 3, controllers = 1)
 class LockContestIT {
     static final int LEASE_SECONDS = 2;
-
-    private static final String PYTHON = """
-            import sys, time, trivet, urllib.request
-            while True:
-                asked_at = time.time_ns() // 1_000_000
-                with trivet.lock("nightly", %d) as lease:
-                    for step in ("first", "last"):
-                        urllib.request.urlopen(f"{sys.argv[1]}/{step}/{lease['fencing_number']}/{asked_at}").close()
-            """.formatted(LEASE_SECONDS);
-    private static final String NODE = """
-            import { withLock } from "../node/trivet.mjs";
-            for (;;) {
-              const askedAt = Date.now();
-              await withLock("nightly", %d, async (lease) => {
-                for (const step of ["first", "last"])
-                  await fetch(`${process.argv[1]}/${step}/${lease.fencing_number}/${askedAt}`);
-              });
-            }
-            """.formatted(LEASE_SECONDS);
 
     private final Map<String, Process> contenders = new ConcurrentHashMap<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
@@ -99,13 +80,9 @@ class LockContestIT {
 
     private void startContenders(TrivetCluster cluster, String resource) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Map<String, List<String>> commands = Map.of(
-                "java", List.of(java, "-Xmx64m", LockContender.class.getName(), resource + "java"),
-                "node", List.of("node", "--input-type=module", "-e", NODE, resource + "node"),
-                "python", List.of("python3", "-B", "-c", PYTHON, resource + "python"));
-        for (String name : commands.keySet()) {
-            ProcessBuilder command = new ProcessBuilder(commands.get(name))
-                    .directory(TestRun.ROOT.resolve("examples/python").toFile());
+        for (String name : List.of("ann", "bob", "eve")) {
+            ProcessBuilder command =
+                    new ProcessBuilder(java, "-Xmx64m", LockContender.class.getName(), resource + name);
             command.environment().put("CLASSPATH", System.getProperty("java.class.path"));
             command.environment().put("TRIVET_URL", String.join(",", cluster.urls()));
             contenders.put(

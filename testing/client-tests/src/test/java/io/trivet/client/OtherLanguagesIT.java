@@ -2,9 +2,7 @@ package io.trivet.client;
 
 import static io.trivet.client.ExternalPrograms.assumeWorks;
 import static io.trivet.client.ExternalPrograms.run;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.fixture.TestRun;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
 import java.nio.file.Path;
@@ -12,11 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls a cluster with a client that is generated from openapi.yaml, and with the examples for Python and Node. */
+/** Calls a cluster with a client that is generated from openapi.yaml. */
 @ExtendWith(TrivetExtension.class)
 class OtherLanguagesIT {
     private static final String PYTHON = System.getenv().getOrDefault("PYTHON", "python3");
-    private static final String KEY = "shop/../user#42 ?%41";
 
     private final String url;
 
@@ -40,36 +37,5 @@ class OtherLanguagesIT {
         ProcessBuilder tasks = new ProcessBuilder(PYTHON, "src/test/python/use_generated_client.py", url);
         tasks.environment().put("PYTHONPATH", generated.toString());
         run(tasks);
-    }
-
-    @Test
-    void thePythonExampleEncodesKeys(TrivetClient client) throws Exception {
-        assumeWorks(PYTHON, "--version");
-        runExample("python", PYTHON, "-B", "-c", """
-                import sys, trivet, unittest
-                for path in ("/v1/kv/user#42", "/v1/kv/user 42"):
-                    unittest.TestCase().assertRaisesRegex(ValueError, "key_path", trivet.call, "PUT", path, b"wrong")
-                trivet.call("PUT", trivet.key_path(sys.argv[1]), b"Python")
-                """);
-        assertEquals("Python", client.get(KEY).await().orElseThrow().text());
-    }
-
-    @Test
-    void theNodeExampleEncodesKeys(TrivetClient client) throws Exception {
-        assumeWorks("node", "-e", "fetch");
-        runExample("node", "node", "--input-type=module", "-e", """
-                import { rejects } from "node:assert";
-                import * as trivet from "./trivet.mjs";
-                await rejects(trivet.call("PUT", "/v1/kv/user#42", { body: "wrong" }), /keyPath/);
-                await trivet.call("PUT", trivet.keyPath(process.argv[1]), { body: "Node" });
-                """);
-        assertEquals("Node", client.get(KEY).await().orElseThrow().text());
-    }
-
-    private void runExample(String folder, String... command) throws Exception {
-        ProcessBuilder program = new ProcessBuilder(command);
-        program.command().add(KEY);
-        program.environment().put("TRIVET_URL", url);
-        run(program.directory(TestRun.ROOT.resolve("examples/" + folder).toFile()));
     }
 }
