@@ -55,6 +55,27 @@ jobs:
           persist-credentials: false
       - run: testing/system-tests/compose-test
 
+  clients:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run clients
+      - uses: actions/upload-artifact@v4
+        with:
+          name: clients
+          path: target/clients
+          if-no-files-found: error
+
   packages:
     runs-on: ubuntu-24.04
     timeout-minutes: 45

@@ -42,6 +42,9 @@ final class DocumentsTest {
             known.addAll(findAll(source, "\\b(?:class|record|interface|enum) ([A-Z]\\w+)"));
             known.addAll(findAll(source, "^import [a-z0-9.]+([A-Z]\\w+);"));
         }
+        for (Path source : RepositoryFiles.endingWith(".py")) {
+            known.addAll(findAll(source, "\\b(?:class|raise) ([A-Z]\\w+)"));
+        }
         List<String> unknown = new ArrayList<>();
         for (Path page : RepositoryFiles.endingWith(".md")) {
             findAll(page, "`([A-Z][a-z]\\w+)`").stream()

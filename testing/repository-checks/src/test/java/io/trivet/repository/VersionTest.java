@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.fixture.TestRun;
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,6 +14,8 @@ class VersionTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             CHANGELOG.md                                               | \\A# Changelog\\s+## (\\S+)
+            client/typescript/package.json                             | ^  "version": "(.+)"
+            client/typescript/package-lock.json                        | "trivet-client",\\s+"version": "(.+)"
             common/http-api/src/main/resources/io/trivet/http/openapi.yaml | ^ +version: (\\d+\\.\\S+)
             deploy/helm/Chart.yaml                                     | ^(?:appV)?v?ersion: (\\S+)
             deploy/k8s/examples/minikube.yaml                          | trivet:(\\S+)
@@ -27,8 +30,20 @@ class VersionTest {
             docs/java-tutorial.md                                      | trivet-.*\\s+<version>(.+)</version>
             """)
     void repeatsTheVersionOfThePom(String file, String regex) throws IOException {
-        String version = RepositoryFiles.findAll(TestRun.ROOT.resolve("pom.xml"), "^  <version>(.+)</version>")
-                .get(0);
-        assertEquals(Set.of(version), Set.copyOf(RepositoryFiles.findAll(TestRun.ROOT.resolve(file), regex)), file);
+        assertEquals(Set.of(versionOfPom()), findAll(file, regex), file);
+    }
+
+    @Test
+    void thePythonClientRepeatsItInItsOwnNotation() throws IOException {
+        String file = "client/python/pyproject.toml";
+        assertEquals(Set.of(versionOfPom().replace("-SNAPSHOT", ".dev0")), findAll(file, "^version = \"(.+)\""), file);
+    }
+
+    private static String versionOfPom() throws IOException {
+        return findAll("pom.xml", "^  <version>(.+)</version>").iterator().next();
+    }
+
+    private static Set<String> findAll(String file, String regex) throws IOException {
+        return Set.copyOf(RepositoryFiles.findAll(TestRun.ROOT.resolve(file), regex));
     }
 }

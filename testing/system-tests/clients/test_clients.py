@@ -1,0 +1,205 @@
+"""Runs the same scenarios with the installed packages of both clients. Start it with ../clients-test.
+
+The tests print their times. They assert only generous limits, because a busy machine can miss the goals.
+"""
+
+import contextlib
+import json
+import os
+import re
+import signal
+import subprocess
+import threading
+import time
+from pathlib import Path
+
+import pytest
+
+from trivet import Trivet
+
+HERE = Path(__file__).parent
+ROOT = HERE.parents[2]
+SCRATCH = Path(os.environ["CLIENTS_SCRATCH"])
+WORKERS = {url: f"w{number}" for number, url in enumerate(os.environ["TRIVET_URL"].split(","), 1)}
+LANGUAGES = ["python", "typescript"]
+# With -I, Python ignores PYTHONPATH, so it finds only the installed wheel.
+RUNTIMES = {"python": [SCRATCH / "python/bin/python", "-I"], "typescript": ["node"]}
+SUFFIXES = {"python": "py", "typescript": "mjs"}
+WRITERS = range(8)
+PATIENCE = 120
+
+
+class Program(subprocess.Popen):
+    """Collects the JSON objects that a process prints."""
+
+    def __init__(self, *command):
+        super().__init__(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.reports = []
+        self.reader = threading.Thread(target=self.read, daemon=True)
+        self.reader.start()
+
+    def read(self):
+        for line in self.stdout:
+            self.reports.append(json.loads(line))
+
+    def expect(self, condition, since=0):
+        deadline = time.monotonic() + PATIENCE
+        while not condition(self.reports[since:]):
+            assert self.poll() is None and time.monotonic() < deadline, f"{self.args}: {self.reports[-10:]}"
+            time.sleep(0.05)
+
+    def finish(self):
+        self.stdin.close()
+        assert self.wait(PATIENCE) == 0
+        self.reader.join(PATIENCE)
+        return self.reports
+
+
+def cluster(*arguments):
+    command = [ROOT / "deploy/local", *arguments, "--data", SCRATCH / "cluster"]
+    subprocess.run(command, check=True, stdout=subprocess.DEVNULL, timeout=2 * PATIENCE)
+
+
+@contextlib.contextmanager
+def fault(kind, worker):
+    cluster(kind, worker)
+    try:
+        yield
+    finally:
+        cluster("start", worker)
+
+
+@pytest.fixture
+def db():
+    with Trivet(timeout=25) as client:
+        yield client
+
+
+@pytest.fixture
+def start():
+    """Starts a scenario in a language, and kills it after the test."""
+
+    def start_program(language, *arguments):
+        if language == "java":
+            command = ["java", "-cp", ROOT / "deploy/distribution/target/trivet/lib/*", HERE / "JavaContender.java"]
+        else:
+            command = [*RUNTIMES[language], SCRATCH / language / f"scenarios.{SUFFIXES[language]}"]
+        program = Program(*command, *arguments)
+        programs.callback(program.kill)
+        return program
+
+    with contextlib.ExitStack() as programs:
+        yield start_program
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_a_get_costs_little_more_than_a_bare_request(start, language):
+    [medians] = start(language, "measure", "measured").finish()
+    ratio = medians["client"] / medians["bare"]
+    print(f"\n{language}: a get takes {medians['client'] * 1000:.2f} ms, or {ratio:.2f} bare requests (goal: 1.3)")
+    assert ratio < 3
+
+
+def test_three_languages_never_hold_a_lock_together(start, tmp_path):
+    journal = tmp_path / "journal"
+    journal.touch()
+    contenders = {"java": start("java", "contest", journal)}
+    contenders["java"].expect(len)
+    contenders |= {language: start(language, "contend", "contest", journal) for language in LANGUAGES}
+    for program in reversed(contenders.values()):
+        program.expect(lambda turns: len(turns) >= 10, since=len(program.reports))
+    turns = {language: program.finish() for language, program in contenders.items()}
+    numbers = sorted({report["turn"] for reports in turns.values() for report in reports})
+    assert journal.read_text() == "".join(f"enter {number}\nleave {number}\n" for number in numbers)
+    print("\nTurns:", {language: len(reports) for language, reports in turns.items()})
+
+
+def test_a_frozen_holder_learns_of_its_loss_and_is_refused(start, db):
+    holders = {language: start(language, "hold", language, f"guarded/{language}") for language in LANGUAGES}
+    for holder in holders.values():
+        holder.expect(len)
+        holder.send_signal(signal.SIGSTOP)
+    for language, holder in holders.items():
+        with db.lock(language, wait=PATIENCE):
+            holder.send_signal(signal.SIGCONT)
+            assert holder.finish() == [{"held": True}, {"held": False}, {"refused": True}]
+        assert db.get(f"guarded/{language}").text == "first"
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_program_of_the_readme_runs(language):
+    readme = (ROOT / "client" / language / "README.md").read_text()
+    program = SCRATCH / language / f"readme.{SUFFIXES[language]}"
+    program.write_text(re.search(r"(?s)```(?:python|js|ts)\n(.*?)```", readme)[1])
+    output = subprocess.check_output([*RUNTIMES[language], program], text=True, timeout=PATIENCE)
+    assert output == re.search(r"(?s)```text\n(.*?)```", readme)[1]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_tests_of_the_package_pass(language):
+    command = {"python": ["pytest", "--quiet"], "typescript": ["npm", "test"]}[language]
+    subprocess.run(command, cwd=ROOT / "client" / language, check=True, timeout=PATIENCE)
+
+
+def of_writer(calls, writer, field):
+    return [call[field] for call in calls if call["writer"] == writer]
+
+
+def await_quick_calls(programs):
+    """A call that tries a paused node takes over 0.5 s. So five quicker calls in a row have avoided that node."""
+
+    def are_quick(calls):
+        latest = [of_writer(calls, writer, "seconds")[-5:] for writer in WRITERS]
+        return all(len(seconds) == 5 and max(seconds) < 0.5 for seconds in latest)
+
+    for program, since in [(program, len(program.reports)) for program in programs]:
+        program.expect(are_quick, since)
+
+
+def test_counts_stay_exact_during_pauses_and_kills(start, db):
+    programs = {language: start(language, "write", f"counts/{language}/") for language in LANGUAGES}
+    for kind in ("pause", "kill"):
+        for language, program in programs.items():
+            await_quick_calls(programs.values())
+            since = len(program.reports)
+            with fault(kind, WORKERS[program.reports[-1]["url"]]):
+                await_quick_calls(programs.values())
+                longest = max(call["seconds"] for call in program.reports[since:])
+            print(f"\n{language}: the longest call after a {kind} of its node takes {longest:.2f} s (goal: 1.5 s)")
+            assert longest < 15
+    for language, program in programs.items():
+        calls = program.finish()
+        for writer in WRITERS:
+            stored = db.get(f"counts/{language}/{writer}").json()
+            assert of_writer(calls, writer, "sum") == list(range(1, stored + 1))
+        print(f"{language}: {len(calls)} increments have counted once each")
+
+
+def state_after(events):
+    state = {}
+    for event in events:
+        match event["type"]:
+            case "put":
+                state[event["key"]] = event["text"]
+            case "delete" | "expire":
+                state.pop(event["key"], None)
+            case "reset":
+                state.clear()
+    return state
+
+
+def test_a_watcher_ends_with_the_state_of_the_store(start, db):
+    for name in ("kept", "changed", "deleted"):
+        db.put(f"watched/{name}", "old")
+    watchers = [start(language, "watch", "watched/") for language in LANGUAGES]
+    for watcher in watchers:
+        watcher.expect(lambda events: any(event["type"] == "ready" for event in events))
+        # A frozen watcher cannot reconnect before the changes, so it has to catch up.
+        watcher.send_signal(signal.SIGSTOP)
+    # A new client uses its first URL. This test is the last, so it saves the time of a restart.
+    cluster("kill", "w1")
+    db.batch().put("watched/changed", "new").delete("watched/deleted").put("watched/large", "x" * 5000).execute()
+    stored = {key: entry.text for key, entry in db.snapshot("watched/").items()}
+    for watcher in watchers:
+        watcher.send_signal(signal.SIGCONT)
+        watcher.expect(lambda events: state_after(events) == stored)
