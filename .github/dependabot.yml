@@ -43,3 +43,10 @@ updates:
       interval: weekly
     commit-message:
       prefix: docs
+
+  - package-ecosystem: npm
+    directory: /client/typescript
+    schedule:
+      interval: weekly
+    commit-message:
+      prefix: client

@@ -97,6 +97,10 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: release
+      - uses: actions/download-artifact@v5
+        with:
+          name: clients
+      - run: sha256sum trivet[-_]client-* >>SHA256SUMS
       - env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
