@@ -42,6 +42,14 @@ function rewriteLinks(markdown) {
   });
 }
 
+// VitePress sends these functions to the browser as text, so they must not use anything else in this file.
+const searchOptions = {
+  // Each word also matches as a prefix, so "a" would find nearly every section.
+  processTerm: (term) => (/^(an?|and|at|do|how|i|in|is|my|of|on|the|to)$/i.test(term) ? null : term.toLowerCase()),
+  // Most readers use Trivet and do not change it.
+  boostDocument: (id) => (/\/internals\/|\/explanation\/(protocol|damage)/.test(id) ? 0.3 : 1),
+};
+
 export default defineConfig({
   title: "Trivet",
   description: "A key-value store that stays correct when a machine fails",
@@ -60,7 +68,7 @@ export default defineConfig({
   },
   themeConfig: {
     logo: mark,
-    search: { provider: "local", options: { detailedView: true } },
+    search: { provider: "local", options: { detailedView: true, miniSearch: { searchOptions } } },
     nav: [
       { text: "Tutorial", link: "/tutorial" },
       { text: "Install", link: "/how-to/install" },
