@@ -1,5 +1,6 @@
 package io.trivet.simulation.workload;
 
+import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.RecentOperations;
@@ -37,8 +38,13 @@ public final class VersionCheck {
     private final Map<Integer, Call> calls = new HashMap<>();
     private final Map<Bytes, TreeMap<Long, Write>> writesByFencingNumber = new HashMap<>();
     private Optional<HistoryRule> enforced = Optional.empty();
+private boolean exhaustedDisks;
 
-    public void onEnforced(HistoryRule rule) {
+    public void expectExhaustedDisks() {
+exhaustedDisks = true;
+}
+
+public void onEnforced(HistoryRule rule) {
         enforced = Optional.of(rule);
     }
 
@@ -110,7 +116,11 @@ public final class VersionCheck {
         boolean startsAtFirstChange = entries.get(0).kind() == HistoryEntry.Kind.EARLIER;
         return enforced.filter(rule -> rule.ageMillis() == ENDLESS_MILLIS).flatMap(rule -> {
             if (!startsAtFirstChange) {
-                return Optional.of("has a wrong length").filter(text -> entries.size() != rule.versions() + 1);
+// Exhausted disks still take deletes, expiries and earlier intents, but these keep no earlier version.
+HistoryEntry oldest = entries.get(0);
+boolean mayBeShort = exhaustedDisks && (!oldest.state().isPresent() || oldest.author().equals(Author.UNKNOWN));
+int surplus = entries.size() - 1 - rule.versions();
+                return Optional.of("has a wrong length").filter(text -> surplus > 0 || surplus < 0 && !mayBeShort);
             }
             return missing.stream()
                     .filter(write -> write.call.mustBeRecorded)
