@@ -53,9 +53,14 @@ export function checkKey(key: string): string {
   return key;
 }
 
-export function checkHeader(name: string, value: string | undefined): string {
+export function checkHeader(name: string, value: string): string {
   check(typeof value === "string" && /^[ -~]+$/.test(value), `'${name}' must be a string of printable ASCII.`);
   return value;
+}
+
+export function checkEtag(etag = ""): string {
+  check(/^(\*|"[!#-~]+")$/.test(etag), "'ifMatch' must be *, or an ETag with its quotes, as in Entry.etag.");
+  return etag;
 }
 
 export function checkRange(name: string, value: number, min: number, max = Number.MAX_SAFE_INTEGER): number {
@@ -83,7 +88,7 @@ export function toJson(value: unknown): string {
 /** Refuses an undefined `ifMatch`. Otherwise `ifMatch: entry?.etag` would write without any condition. */
 export function conditionFields(options: Conditions) {
   return {
-    if_match: "ifMatch" in options ? checkHeader("ifMatch", options.ifMatch) : undefined,
+    if_match: "ifMatch" in options ? checkEtag(options.ifMatch) : undefined,
     if_none_match: options.ifAbsent ? "*" : undefined,
   };
 }
@@ -101,5 +106,6 @@ export function putFields(value: string | Uint8Array, options: PutOptions, other
 export function incrementFields(by: number | bigint, options: IncrementOptions, otherOptions: string[]) {
   checkOptions(options, ["ttlMs", "min", "max", ...otherOptions]);
   const { min, max, ttlMs } = options;
+  check((min ?? -Infinity) <= (max ?? Infinity), "'min' and 'max' must be integers, and 'min' must not exceed 'max'.");
   return { by: int64("by", by), min: int64("min", min), max: int64("max", max), ttl: ttlField(ttlMs) };
 }

@@ -73,7 +73,7 @@ export class Batch extends OperationBuilder<Conditions> {
   ): Promise<void> {
     const deadline = performance.now() + this.cluster.timeoutMs;
     for (let round = 1; pending.length > 0; round++) {
-      const { items, date } = await this.#send(pending, deadline, signal);
+      const { items, date, node } = await this.#send(pending, round, deadline, signal);
       const pauseMs = backoffMs(round);
       const hasTime = performance.now() + pauseMs + MIN_RETRY_MS < deadline;
       const retries: PendingOperation[] = [];
@@ -84,6 +84,7 @@ export class Batch extends OperationBuilder<Conditions> {
           continue;
         }
         const problem = serverProblem(item.status!, item.problem);
+        if (isTemporary(problem)) node.demote();
         // A get has the status 413 if the response is full.
         const canRetry = write?.recover(problem, date) ?? (isTemporary(problem) || problem.status === 413);
         if (canRetry && hasTime) retries.push({ operation, write });
@@ -94,9 +95,10 @@ export class Batch extends OperationBuilder<Conditions> {
     }
   }
 
-  async #send(pending: PendingOperation[], deadline: number, signal: AbortSignal | undefined) {
+  async #send(pending: PendingOperation[], round: number, deadline: number, signal: AbortSignal | undefined) {
     const operations = pending.map(({ operation, write }) => ({ ...operation, idempotency_key: write?.key }));
     const call = { ...postOperations("/v1/batch", operations), headers: { "idempotency-key": undefined } };
+    if (round > this.cluster.nodes.length) call.kind = "slow";
     const whole = new WriteCertainty(this.cluster.keys);
     try {
       return await this.cluster.call({ ...call, write: whole, deadline, signal });

@@ -28,8 +28,6 @@ export interface ListOptions extends CallOptions {
 
 const WRITE_OPTIONS = ["ifMatch", "ifAbsent", "signal"];
 const PAGE_KEYS = 500;
-/** Nodes queue larger values, and reject them if the timeout is short. */
-const MAX_QUICK_BYTES = 64 << 10;
 
 /** A client for one cluster. It connects on demand, and retries at other nodes. Share it within your program. */
 export class Trivet implements AsyncDisposable {
@@ -55,10 +53,9 @@ export class Trivet implements AsyncDisposable {
 
   async put(key: string, value: string | Uint8Array, options: PutOptions & WriteOptions = {}): Promise<WriteResult> {
     const { body, type, ttl } = args.putFields(value, options, WRITE_OPTIONS);
-    const kind = body.length > MAX_QUICK_BYTES ? "slow" : undefined;
     const headers = { "content-type": type };
     const decode = (reply: Reply) => ({ ...versionOf(reply), created: reply.status === 201 });
-    return this.#write(key, options, { method: "PUT", kind, query: { ttl }, headers, body, decode });
+    return this.#write(key, options, { method: "PUT", query: { ttl }, headers, body, decode });
   }
 
   async putJson(key: string, value: unknown, options: PutOptions & WriteOptions = {}): Promise<WriteResult> {
@@ -164,9 +161,7 @@ export class Trivet implements AsyncDisposable {
   /** Waits for the lock. The option `signal` ends only that wait, so you must release the lease. */
   async lock(name: string, options: LockOptions = {}): Promise<Lease> {
     if (this.#closing) throw closedError();
-    const lease = new Lease(this.#cluster, name, options);
-    this.#leases.add(lease);
-    lease.signal.addEventListener("abort", () => this.#leases.delete(lease));
+    const lease = new Lease(this.#cluster, this.#leases, name, options);
     await lease.acquire(options);
     return lease;
   }
@@ -174,10 +169,14 @@ export class Trivet implements AsyncDisposable {
   /** Runs `work` under the lock, and releases it. Fails with a `LockLostError` if the lock was lost meanwhile. */
   async withLock<T>(name: string, work: (lease: Lease) => T | Promise<T>, options: LockOptions = {}): Promise<T> {
     const lease = await this.lock(name, options);
+    const isLost = () => !lease.isHeld() && lease.signal.reason instanceof LockLostError;
     try {
       const result = await work(lease);
-      if (!lease.isHeld() && lease.signal.reason instanceof LockLostError) throw lease.signal.reason;
+      if (isLost()) throw lease.signal.reason;
       return result;
+    } catch (cause) {
+      if (!isLost() || cause === lease.signal.reason) throw cause;
+      throw new LockLostError(lease.signal.reason.problem, undefined, { cause });
     } finally {
       await lease.release();
     }

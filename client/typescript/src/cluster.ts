@@ -34,10 +34,14 @@ export interface Call<T> extends CallOptions {
   /** The node may wait for a lock until this time. All times are those of `performance.now()`. */
   waitUntil?: number | undefined;
   deadline?: number | undefined;
+  /** Limits the first attempt. Each further attempt gets this much more. */
+  attemptMs?: number | undefined;
   /** Also receives the 404 for an absent key or lease. If it throws, the response is not from Trivet. */
   decode(reply: Reply, sentAt: number, node: RemoteNode): T;
 }
 
+/** Nodes queue larger bodies, and reject them if the timeout is short. */
+const MAX_QUICK_BYTES = 64 << 10;
 const MIN_NODE_TIMEOUT_MS = 100;
 const FIRST_NODE_TIMEOUT_MS = 1_200;
 const MAX_NODE_TIMEOUT_MS = 20_000;
@@ -48,6 +52,8 @@ export const MIN_RETRY_MS = MIN_NODE_TIMEOUT_MS + RESPONSE_MS;
 
 /** Sends a call to one node after another, until the call has a result or its time is over. */
 export class Cluster {
+  /** Whether any node has ever answered. Until then, the URLs may be wrong. */
+  wasReached = false;
   readonly keys = new IdempotencyKeys();
   readonly timeoutMs: number;
   readonly #nodes: RemoteNode[];
@@ -97,12 +103,14 @@ export class Cluster {
     }
   }
 
-  #prepare(call: Call<unknown>, count: number, deadline: number): Attempt {
+  #prepare(call: Call<unknown>, count: number, callDeadline: number): Attempt {
     const now = performance.now();
+    const deadline = Math.min(callDeadline, now + (call.attemptMs ?? Infinity) * count);
     const waitMs = call.waitUntil === undefined ? 0 : Math.max(MIN_NODE_TIMEOUT_MS, Math.ceil(call.waitUntil - now));
     // A node gets only part of the time, because it may be cut off from a cluster that works.
     const leftMs = deadline - now - waitMs - RESPONSE_MS;
-    const partMs = call.kind === "slow" ? (leftMs * 2) / 3 : FIRST_NODE_TIMEOUT_MS * count;
+    const isSlow = call.kind === "slow" || (call.body?.length ?? 0) > MAX_QUICK_BYTES;
+    const partMs = isSlow ? (leftMs * 2) / 3 : FIRST_NODE_TIMEOUT_MS * count;
     const timeoutMs = Math.ceil(Math.max(MIN_NODE_TIMEOUT_MS, Math.min(partMs, leftMs, MAX_NODE_TIMEOUT_MS)));
     const timeout = call.kind === "watch" ? undefined : `${timeoutMs}ms`;
     const query = { ...call.query, timeout, wait: waitMs > 0 ? `${waitMs}ms` : undefined };
@@ -126,6 +134,7 @@ export class Cluster {
     try {
       reply = await node.send(attempt);
       const problem = reply.status < 300 ? undefined : readProblem(reply);
+      this.wasReached ||= problem?.type !== "unexpected-response";
       if (problem && problem.type !== "no-such-key" && problem.type !== "no-such-lease") {
         return { problem, date: reply.message.headers.date };
       }

@@ -38,6 +38,8 @@ export class Lease implements AsyncDisposable {
   readonly name: string;
   readonly prefix: string;
   readonly #cluster: Cluster;
+  /** The client releases these leases, and awaits that, before it closes its connections. */
+  readonly #openLeases: Set<Lease>;
   readonly #leaseMs: number;
   readonly #ended = new AbortController();
   #grant: Grant = { fencingNumber: 0n, startedAt: -Infinity };
@@ -46,13 +48,14 @@ export class Lease implements AsyncDisposable {
   #released: Promise<void> | undefined;
 
   /** @internal */
-  constructor(cluster: Cluster, name: string, options: LockOptions) {
+  constructor(cluster: Cluster, openLeases: Set<Lease>, name: string, options: LockOptions) {
     checkOptions(options, ["leaseMs", "waitMs", "permits", "owner", "prefix", "signal"]);
     this.#cluster = cluster;
     this.name = checkKey(name);
     this.prefix = checkText("prefix", options.prefix ?? "locks/");
     check(this.prefix.endsWith("/"), "'prefix' must end with a slash.");
     this.#leaseMs = checkRange("leaseMs", options.leaseMs ?? 15_000, 1_000, DAY_MS);
+    this.#openLeases = openLeases.add(this);
   }
 
   /** Is above the numbers of all earlier holders. Other systems can use it to refuse a former holder. */
@@ -89,6 +92,7 @@ export class Lease implements AsyncDisposable {
       await this.#awaitGrant(options);
     } catch (error) {
       this.#end(error);
+      this.#openLeases.delete(this);
       throw error;
     } finally {
       stopListening();
@@ -113,7 +117,8 @@ export class Lease implements AsyncDisposable {
     const headers = { "idempotency-key": this.id };
     const { signal } = this;
     for (let failures = 0; ;) {
-      const waitUntil = waitMs > 0 ? Math.min(end, performance.now() + MAX_WAIT_MS) : undefined;
+      const mayWait = waitMs > 0 && this.#cluster.wasReached;
+      const waitUntil = mayWait ? Math.min(end, performance.now() + MAX_WAIT_MS) : undefined;
       try {
         this.#grant = (await this.#call("POST", { query, headers, waitUntil, signal })) ?? this.#grant;
         signal.throwIfAborted();
@@ -123,7 +128,7 @@ export class Lease implements AsyncDisposable {
         const problem = error instanceof NotDoneError && !signal.aborted ? error.problem : undefined;
         const timedOut = problem?.type === "lock-timeout";
         const canRetry = problem && (timedOut || isTemporary(problem) || problem.type === "lease-expired");
-        if (!canRetry || performance.now() >= end) {
+        if (!canRetry || !this.#cluster.wasReached || performance.now() >= end) {
           // An attempt without a response may have acquired the lock.
           await this.#sendRelease(ABANDON_MS);
           if (!problem) throw error;
@@ -139,6 +144,8 @@ export class Lease implements AsyncDisposable {
 
   /** Does not release the lock. Otherwise the next holder could start while this one still stops. */
   #lose(reason: string): void {
+    if (this.signal.aborted) return;
+    this.#openLeases.delete(this);
     const detail = `The lock '${this.name}' is lost, because ${reason}. Stop the work that it protects.`;
     this.#end(new LockLostError(localProblem("lock-lost", detail), detail, { cause: this.#renewalFailure }));
   }
@@ -163,7 +170,9 @@ export class Lease implements AsyncDisposable {
   async #renew(): Promise<void> {
     if (!this.isHeld()) return;
     try {
-      const grant = await this.#call("PUT", { query: { lease_id: this.id }, signal: this.signal });
+      // Even a short lease must have the time to get past a paused node.
+      const attemptMs = this.#leaseMs / 5;
+      const grant = await this.#call("PUT", { query: { lease_id: this.id }, attemptMs, signal: this.signal });
       this.#renewalFailure = undefined;
       // A delayed copy of the first request can acquire the lock again, after others have held it.
       if (grant?.fencingNumber !== this.fencingNumber) return this.#lose("it has expired, or somebody has released it");
@@ -178,7 +187,9 @@ export class Lease implements AsyncDisposable {
 
   async #sendRelease(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
+    this.#openLeases.add(this);
     await this.#call("DELETE", { query: { lease_id: this.id }, deadline }).catch(() => {});
+    this.#openLeases.delete(this);
   }
 
   #call(method: Call<Grant>["method"], call: Partial<Call<Grant>>): Promise<Grant | undefined> {

@@ -4,8 +4,10 @@ import type { Cluster } from "./cluster.js";
 import { localProblem, TrivetError } from "./errors.js";
 import { WriteCertainty } from "./idempotency.js";
 import type { Lease } from "./lock.js";
-import type { Reply } from "./node.js";
+import type { RemoteNode, Reply } from "./node.js";
 import { decodeJson, encodeJson, Entry, type Item } from "./wire.js";
+
+const MAX_QUICK_OPERATIONS = 32;
 
 export interface Operation {
   op: "get" | "put" | "delete" | "increment";
@@ -109,7 +111,7 @@ export class Transaction extends OperationBuilder<object> {
 
   /** Requires this ETag. With `*`, requires that the key exists. */
   ifMatch(key: string, etag: string): this {
-    return this.#require({ key: args.checkKey(key), if_match: args.checkHeader("etag", etag) });
+    return this.#require({ key: args.checkKey(key), if_match: args.checkEtag(etag) });
   }
 
   ifAbsent(key: string): this {
@@ -147,10 +149,11 @@ export class Transaction extends OperationBuilder<object> {
 }
 
 export function postOperations(path: string, operations: Operation[], conditions?: object[]) {
-  const decode = ({ body, message }: Reply) => {
+  const decode = ({ body, message }: Reply, _sentAt: number, node: RemoteNode) => {
     const { results, replayed = false } = decodeJson<{ results: Item[]; replayed?: boolean }>(body);
     args.check(results.length === operations.length, "Each operation must have a result.");
-    return { items: results, replayed, date: message.headers.date };
+    return { items: results, replayed, date: message.headers.date, node };
   };
-  return { method: "POST", path, kind: "slow", body: encodeJson({ conditions, operations }), decode } as const;
+  const kind = operations.length + (conditions?.length ?? 0) > MAX_QUICK_OPERATIONS ? "slow" : undefined;
+  return { method: "POST", path, kind, body: encodeJson({ conditions, operations }), decode } as const;
 }

@@ -27,18 +27,25 @@ test("accepts any legal key", async (t) => {
     await db.put(key, "1");
     assert.equal(await db.increment(key), 2);
     assert.equal((await db.snapshot(key)).get(key)?.text(), "2");
-    assert.equal((await db.transaction().delete(key).commit()).deleted(key), true);
+    assert.equal((await db.batch().delete(key).execute()).deleted(key), true);
   }
 });
 
 test("sends nothing after a bad argument or an abort", async (t) => {
   const { db, key } = connect(t, { urls: await proxy(t, () => assert.fail("A request was sent.")) });
   for (const bad of ["", "ü".repeat(513), "\uD800"]) await assert.rejects(db.get(bad), TypeError);
-  for (const bad of [{ ttl: 60 }, { ttlMs: NaN }, { ifMatch: undefined }, { contentType: "a\nb" }]) {
+  for (const bad of [
+    { ttl: 60 },
+    { ttlMs: NaN },
+    { ifMatch: undefined },
+    { ifMatch: "abc" },
+    { contentType: "a\nb" },
+  ]) {
     await assert.rejects(db.put(key, "", bad as object), TypeError);
   }
   await assert.rejects(db.putJson(key, undefined), TypeError);
   await assert.rejects(db.increment(key, 0.5), TypeError);
+  await assert.rejects(db.increment(key, 1, { min: 2, max: 1n }), TypeError);
   await assert.rejects(db.lock(key, { leaseMs: 15 }), TypeError);
   await assert.rejects(db.batch().get(key).delete(key).execute(), TypeError);
   await assert.rejects(db.put(key, "", { signal: AbortSignal.abort() }), { name: "AbortError" });

@@ -4,7 +4,7 @@ import http from "node:http";
 import { test } from "node:test";
 import { BatchError, type Lease, LockLostError, NotDoneError, OutcomeUnknownError } from "../src/index.js";
 import type { Trivet, WatchEvent } from "../src/index.js";
-import { connect, type Exchange, listen, proxy } from "./fixtures.js";
+import { connect, type Exchange, listen, proxy, realSetInterval } from "./fixtures.js";
 
 const increments = {
   call: (db: Trivet, key: string) => db.increment(key),
@@ -60,6 +60,7 @@ test("reports an aborted write as unknown once it was sent", async (t) => {
 });
 
 test("leaves a silent node, and avoids it afterwards", async (t) => {
+  t.mock.method(globalThis, "setInterval", realSetInterval);
   const urls = [await listen(t, http.createServer()), await proxy(t, (each) => each.refuse(404, "no-such-key"))];
   const { db, key } = connect(t, { urls });
   assert.equal(await db.get(key), undefined);
@@ -71,6 +72,37 @@ test("does not take the lost get of a replay for an absent key", async (t) => {
   const { db } = connect(t, { urls: await proxy(t, ({ response }) => response.end(replay)) });
   const results = await db.transaction().get("a").delete("a").commit();
   assert.throws(() => results.get("a"), /was committed/);
+});
+
+test("gives only a large transaction more time at its first node", async (t) => {
+  const urls = await proxy(t, (exchange) => exchange.refuse(400, exchange.timeoutMs > 1_200 ? "slow" : "quick"));
+  const { db, key } = connect(t, { urls });
+  await assert.rejects(db.transaction().put(key, "").commit(), /quick/);
+  await assert.rejects(db.transaction().put(key, Buffer.alloc(100_000)).commit(), /slow/);
+});
+
+test("retries the failed operations of a batch at another node", async (t) => {
+  const cutOff = await proxy(t, ({ response }) => response.end('{"results":[{"status":503}]}'));
+  const { db, key } = connect(t, { urls: [cutOff, await proxy(t, (exchange) => exchange.forward())] });
+  assert.equal((await db.batch().increment(key).execute()).sum(key), 1n);
+});
+
+test("does not wait for a lock at a wrong URL", async (t) => {
+  const { db, key } = connect(t, { urls: "http://127.0.0.1:1", timeoutMs: 100 });
+  await assert.rejects(db.lock(key), NotDoneError);
+});
+
+test("finishes a running release before it closes", async (t) => {
+  const { db, key } = connect(t);
+  const lease = await db.lock(key, { leaseMs: 600_000 });
+  await Promise.all([lease.release(), db.close()]);
+  await connect(t).db.lock(key, { waitMs: 0 });
+});
+
+test("reports the loss of a lock although the work fails", async (t) => {
+  const { db, key } = connect(t);
+  const work = () => db.close().then(() => Promise.reject("failed"));
+  await assert.rejects(db.withLock(key, work), { name: "LockLostError", cause: "failed" });
 });
 
 const renewals: Record<string, (exchange: Exchange) => void> = {

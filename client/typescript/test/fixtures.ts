@@ -4,8 +4,12 @@ import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import type { AddressInfo } from "node:net";
-import type { TestContext } from "node:test";
+import { mock, type TestContext } from "node:test";
 import { Trivet, type TrivetOptions } from "../src/index.js";
+
+// The client measures silence with intervals. Without them, a slow machine causes no retry that changes an outcome.
+export const realSetInterval = setInterval;
+mock.method(globalThis, "setInterval", () => {});
 
 /** Connects with the cluster of `TRIVET_URL`. The key is new, and can also serve as a prefix. */
 export function connect(t: TestContext, options: TrivetOptions = {}) {
@@ -25,11 +29,17 @@ export class Exchange {
   forward(onAnswer = (answer: http.IncomingMessage) => this.reply(answer)): void {
     const { TRIVET_URL = "http://127.0.0.1:8000", TRIVET_CACERT } = process.env;
     const url = TRIVET_URL.split(",")[0]!;
-    const { method, url: path, headers } = this.request;
+    const { method, headers } = this.request;
+    // A slow node must not give up either.
+    const path = this.request.url!.replace(/timeout=\d+ms/, "timeout=20s");
     const options = { method, path, headers, ca: TRIVET_CACERT && readFileSync(TRIVET_CACERT) };
     const upstream = (url.startsWith("https") ? https : http).request(url, options, onAnswer);
     this.response.on("close", () => upstream.destroy());
     this.request.pipe(upstream).on("error", () => this.response.destroy());
+  }
+
+  get timeoutMs(): number {
+    return Number(/timeout=(\d+)ms/.exec(this.request.url!)?.[1]);
   }
 
   reply(answer: http.IncomingMessage): void {
