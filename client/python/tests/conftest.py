@@ -5,12 +5,14 @@ import os
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any
 from uuid import uuid4
 
 import pytest
 import urllib3
 
 from trivet import Trivet
+from trivet._transport import Request, Transport
 
 
 class Proxy(ThreadingHTTPServer):
@@ -62,6 +64,18 @@ class _Forwarder(BaseHTTPRequestHandler):
         self.wfile.write(b"0\r\n\r\n")
 
     do_GET = do_PUT = do_POST = do_DELETE = forward
+
+
+@pytest.fixture(autouse=True)
+def patient_attempts(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Otherwise a slow machine causes retries, which put a write in doubt or use up a proxy's fault."""
+    retry = Transport.retry
+
+    def retry_patiently(transport: Transport, request: Request, *arguments: Any) -> Any:
+        request.patience = 20
+        return retry(transport, request, *arguments)
+
+    monkeypatch.setattr(Transport, "retry", retry_patiently)
 
 
 @pytest.fixture(scope="session")

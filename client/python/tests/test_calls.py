@@ -125,11 +125,11 @@ def test_a_transaction_does_everything_or_nothing(db: Trivet, key: str) -> None:
 
 
 def test_a_lock_outlasts_its_lease(db: Trivet, key: str) -> None:
-    with db.lock("a", prefix=key, lease=5) as first:
+    with db.lock("a", prefix=key, lease=8) as first:
         with pytest.raises(LockTimeoutError):
             db.lock("a", prefix=key, wait=0)
         with pytest.raises(LockTimeoutError):
-            db.lock("a", prefix=key, wait=5.5)
+            db.lock("a", prefix=key, wait=8.5)
         assert first.held
     assert (first.held, first.lost.is_set()) == (False, False)
     with pytest.raises(ConditionFailedError):

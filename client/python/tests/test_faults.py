@@ -21,6 +21,7 @@ def test_a_write_counts_once_after_a_lost_answer(proxied: Trivet, proxy: Proxy, 
     proxy.faults = iter([fault])
     result = proxied.transaction().get(key).increment(key).commit()
     assert result.replayed
+    assert repr(result).startswith("TransactionResult([<lost>, ")
     with pytest.raises(LookupError, match="was committed"):
         list(result)
     assert proxied.increment(key) == 5
@@ -56,7 +57,7 @@ def test_only_a_sent_write_is_in_doubt(scheme: str, listens: bool, expected: typ
 
 @pytest.mark.skipif("TRIVET_CACERT" not in os.environ, reason="needs a secure cluster")
 def test_both_sides_authenticate(key: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    with Trivet(token="wrong") as client:
+    with Trivet(token="wrong", timeout=25) as client:
         with pytest.raises(NotDoneError) as caught:
             client.get(key)
         assert caught.value.type == "unauthenticated"
@@ -71,17 +72,30 @@ def test_both_sides_authenticate(key: str, monkeypatch: pytest.MonkeyPatch) -> N
 @pytest.mark.parametrize("error", [-3600, 3600])
 def test_a_wrong_clock_does_no_harm(key: str, monkeypatch: pytest.MonkeyPatch, error: int) -> None:
     monkeypatch.setattr(time, "time", lambda: time.time_ns() / 1e9 + error)
-    with Trivet() as first, Trivet() as second:
+    with Trivet(timeout=25) as first, Trivet(timeout=25) as second:
         assert first.increment(key) == 1
         assert second.batch().increment(key).execute() == [2]
 
 
 def test_a_holder_that_is_cut_off_learns_of_its_loss(proxied: Trivet, proxy: Proxy, key: str) -> None:
-    with pytest.raises(LockLostError), proxied.lock("a", prefix=key, lease=1) as lease:
+    with pytest.raises(LockLostError) as caught, proxied.lock("a", prefix=key, lease=3, wait=60) as lease:
         proxy.faults = itertools.repeat(None)
         assert lease.lost.wait(30)
         assert not lease.held
         proxy.faults = iter([])
+    assert caught.value.__cause__ is None
+
+
+def test_an_error_does_not_hide_the_loss_of_a_lock(proxied: Trivet, key: str) -> None:
+    with pytest.raises(LockLostError) as caught, proxied.lock("a", prefix=key):
+        proxied.close()
+        raise KeyError
+    assert isinstance(caught.value.__cause__, KeyError)
+
+
+def test_a_lock_does_not_wait_at_a_wrong_url() -> None:
+    with Trivet("http://127.0.0.1:1", timeout=0.2) as client, pytest.raises(NotDoneError):
+        client.lock("a")
 
 
 @pytest.mark.parametrize("forgets", [False, True])
@@ -105,7 +119,7 @@ def test_a_watch_goes_on_after_an_interrupt(db: Trivet, key: str) -> None:
 def test_a_forked_process_leaves_its_parent_alone(key: str) -> None:
     program = f"""
 import os, trivet
-with trivet.Trivet() as db, db.lock("a", prefix="{key}") as lease:
+with trivet.Trivet(timeout=25) as db, db.lock("a", prefix="{key}") as lease:
     if os.fork():
         assert os.wait()[1] == 0
         db.transaction().if_held(lease).if_present("{key}").commit()

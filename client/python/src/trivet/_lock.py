@@ -54,10 +54,11 @@ class Lease:
     def __enter__(self) -> "Lease":
         return self
 
-    def __exit__(self, error_type: object, *details: object) -> None:
+    def __exit__(self, error_type: object, error: BaseException | None, traceback: object) -> None:
         self.release()
-        if self.lost.is_set() and error_type is None:
-            raise LockLostError(f"The lock {self.name!r} was lost during your work. Check that work.", "lease-lost")
+        if self.lost.is_set() and isinstance(error, Exception | None):
+            message = f"The lock {self.name!r} was lost during your work. Check that work."
+            raise LockLostError(message, "lease-lost") from error
 
     def _acquire(self, wait: float, owner: str | None) -> "Lease":
         certainty = Certainty(writes=True, key=self.id)
@@ -66,7 +67,7 @@ class Lease:
         except BaseException as error:
             # A lost answer or a KeyboardInterrupt can hide a grant, which would block others for one lease.
             if certainty.in_doubt or not isinstance(error, NotDoneError) or error.status == 503:
-                self._send_release()
+                self._send_release(timeout=min(1, self._transport.timeout))
             raise
         self._transport.on_close.add(self._abandon)
         if self._transport.closed.is_set():
@@ -81,7 +82,7 @@ class Lease:
         while True:
             request = self._request("POST", lease=format_seconds(self._seconds), owner=owner)
             request.certainty = certainty
-            request.wait_until = min(deadline, time.monotonic() + _LONGEST_WAIT)
+            request.wait_until = min(deadline, time.monotonic() + (_LONGEST_WAIT if self._transport.was_reached else 0))
             try:
                 self.fencing_number, waited = self._transport.retry(request, _grant_of, self._transport.timeout)
                 self._started_at = request.sent_at + waited
@@ -95,7 +96,7 @@ class Lease:
                     raise LockTimeoutError(message, error.type, error.status, error.details) from None
             except NotDoneError as error:
                 may_pass = is_temporary(error) or error.type in ("lease-expired", "disk-full")
-                if not may_pass or time.monotonic() >= deadline:
+                if not may_pass or not self._transport.was_reached or time.monotonic() >= deadline:
                     # Even after an unknown outcome, the caller certainly has no lease.
                     reason = "The cluster did not confirm the request. Try again." if error.status == 504 else error
                     message = f"The lock {self.name!r} was not acquired. {reason}"
@@ -136,11 +137,11 @@ class Lease:
         self._lose("The client was closed.")
         self.release()
 
-    def _send_release(self) -> None:
+    def _send_release(self, timeout: float | None = None) -> None:
         request = self._request("DELETE", lease_id=self.id)
         request.survives_close = True
         try:
-            self._transport.call(request, lambda response: None)
+            self._transport.call(request, lambda response: None, timeout)
         except NotDoneError as error:
             if error.type != "no-such-lease":
                 log.warning("The lock %r may stay until its lease expires. The release failed: %s", self.name, error)

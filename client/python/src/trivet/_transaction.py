@@ -22,6 +22,10 @@ class TransactionResult(Sequence[Any]):
         pairs = zip(operations, answer["results"], strict=True)
         self._results = [operation.decode(result) if "status" in result else _LOST for operation, result in pairs]
 
+    def __repr__(self) -> str:
+        results = ", ".join("<lost>" if result is _LOST else repr(result) for result in self._results)
+        return f"TransactionResult([{results}], replayed={self.replayed})"
+
     def __len__(self) -> int:
         return len(self._results)
 

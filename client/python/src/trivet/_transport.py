@@ -59,6 +59,7 @@ class Transport:
     def __init__(self, urls: tuple[str, ...], token: str | None, tls: ssl.SSLContext | None, timeout: float) -> None:
         self.urls = urls
         self.timeout = timeout
+        self.was_reached = False  # Until a node has answered, the URLs may be wrong.
         self.clock = ClusterClock()
         self.closed = threading.Event()
         self._headers = {"Authorization": f"Bearer {token}"} if token else {}
@@ -141,6 +142,7 @@ class Transport:
             response = self._send(request, patience)
             try:
                 if 200 <= response.status < 300:
+                    self.was_reached = True
                     return decode(response)
                 problem = problem_of(response.status, response.json())
             except (ValueError, LookupError, TypeError):
@@ -149,6 +151,7 @@ class Transport:
             if not isinstance(error, NewConnectionError | ConnectTimeoutError):
                 request.certainty.add_doubt()
             raise NotDoneError(str(error.__cause__ or error), "unreachable") from error
+        self.was_reached = self.was_reached or problem.type != "unexpected-response"
         request.certainty.note(problem)
         request.certainty.renew_key(problem, self.clock, node_time(response))
         raise problem
