@@ -40,7 +40,7 @@ async function contend(name, file) {
 }
 
 async function hold(name, key) {
-  const lease = await db.lock(name, { leaseMs: 4_000 });
+  const lease = await db.lock(name, { leaseMs: 8_000 });
   const lost = once(lease.signal, "abort");
   await db.transaction().ifHeld(lease).put(key, "first").commit();
   print({ held: lease.isHeld() });

@@ -60,7 +60,7 @@ def contend(db, name, file):
 
 
 def hold(db, name, key):
-    lease = db.lock(name, lease=4)
+    lease = db.lock(name, lease=8)
     db.transaction().if_held(lease).put(key, "first").commit()
     report(held=True)
     lease.lost.wait()

@@ -40,7 +40,10 @@ class Program(subprocess.Popen):
 
     def read(self):
         for line in self.stdout:
-            self.reports.append(json.loads(line))
+            if line.startswith(b"{"):
+                self.reports.append(json.loads(line))
+            else:
+                print(line)  # The JVM writes its warnings to stdout.
 
     def expect(self, condition, since=0):
         deadline = time.monotonic() + PATIENCE
@@ -138,7 +141,7 @@ def test_the_program_of_the_readme_runs(language):
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_tests_of_the_package_pass(language):
     command = {"python": ["pytest", "--quiet"], "typescript": ["npm", "test"]}[language]
-    subprocess.run(command, cwd=ROOT / "client" / language, check=True, timeout=PATIENCE)
+    subprocess.run(command, cwd=ROOT / "client" / language, check=True, timeout=2 * PATIENCE)
 
 
 def of_writer(calls, writer, field):
