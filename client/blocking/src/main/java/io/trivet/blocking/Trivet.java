@@ -1,6 +1,7 @@
 package io.trivet.blocking;
 
 import io.trivet.api.KeyEvent;
+import io.trivet.api.KeyHistory;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -9,6 +10,7 @@ import io.trivet.api.LockOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.ReadOptions;
+import io.trivet.api.UndoPlan;
 import io.trivet.api.ViewOptions;
 import io.trivet.api.WatchOptions;
 import io.trivet.api.WriteOptions;
@@ -247,6 +249,22 @@ public final class Trivet implements AutoCloseable {
         }
         ListOptions first = new ListOptions(options);
         return () -> new KeyIterator(calls, prefix, new ListOptions(first));
+    }
+
+    /** Reads a key's versions. The call fails with the type {@code no-history} unless a history rule covers the key. */
+    public KeyHistory history(String key) {
+        return runtime.start("history", key, client -> client.history(key)).await();
+    }
+
+    /** Plans the undo of a key or prefix to an ISO time, to a time ago such as "10m", or with null by one version. */
+    public UndoPlan planUndo(String key, boolean isPrefix, @Nullable String to) {
+        return runtime.await("plan-undo", key, runtime.client().planUndo(key, isPrefix, to));
+    }
+
+    /** Applies a plan. A key that has changed since fails an atomic plan. Other plans skip and return such keys. */
+    public List<String> undo(UndoPlan plan) {
+        return runtime.start("undo", "", client -> client.undo(plan, done -> {}))
+                .await();
     }
 
     /** Returns an empty batch, which sends many operations in few requests. */

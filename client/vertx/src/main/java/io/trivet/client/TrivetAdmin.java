@@ -3,6 +3,7 @@ package io.trivet.client;
 import io.trivet.api.ClusterStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -130,4 +131,16 @@ public interface TrivetAdmin {
 
     /** Ends all sharing at this site, and returns its status. The site keeps its keys as ordinary keys. */
     Future<JsonObject> leaveSites();
+
+    /** Returns the prefixes whose keys have a history, in the field {@code rules}. */
+    Future<JsonObject> historyRules();
+
+    /** Keeps the earlier versions of all keys with the prefix, and returns the rule. This call may take 30 s. */
+    Future<JsonObject> keepHistory(String prefix, int versions, Duration retention);
+
+    /** Removes the rule for a prefix, so that its histories become unreadable. This call may take 30 s. */
+    Future<@Nullable Void> stopHistory(String prefix);
+
+    /** Erases the earlier versions of a key, or of all keys with a prefix. A failure may leave some, so repeat it. */
+    Future<@Nullable Void> eraseHistory(String key, boolean isPrefix);
 }

@@ -1,5 +1,6 @@
 package io.trivet.client;
 
+import io.trivet.api.KeyHistory;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -9,6 +10,7 @@ import io.trivet.api.LockStatus;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.ReadOptions;
+import io.trivet.api.UndoPlan;
 import io.trivet.api.ViewOptions;
 import io.trivet.api.WatchOptions;
 import io.trivet.api.WriteOptions;
@@ -26,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,6 +198,18 @@ public interface TrivetClient {
 
     /** Loads a view with other limits. The client's timeout applies to the connection and to each page of keys. */
     Future<KeyView> view(String prefix, ViewOptions options);
+
+    /** Reads a key's versions. The call fails with the type {@code no-history} unless a history rule covers the key. */
+    Future<KeyHistory> history(String key);
+
+    /** Plans the undo of a key or prefix to an ISO time, to a time ago such as "10m", or with null by one version. */
+    Future<UndoPlan> planUndo(String key, boolean isPrefix, @Nullable String to);
+
+    /**
+     * Applies a plan, but never overwrites a key that has changed since. Such a key fails an atomic plan as a whole.
+     * Any other plan skips and returns such keys, and reports the number of finished keys after each batch.
+     */
+    Future<List<String>> undo(UndoPlan plan, IntConsumer progress);
 
     /** Returns an empty batch, which sends many operations in few requests. */
     Batch batch();

@@ -197,6 +197,41 @@ final class AdminRequests implements TrivetAdmin {
         return request;
     }
 
+    @Override
+    public Future<JsonObject> historyRules() {
+        return status(new RequestUri("/v1/history-rules"));
+    }
+
+    @Override
+    public Future<JsonObject> keepHistory(String prefix, int versions, Duration retention) {
+        RequestUri uri = new RequestUri("/v1/history-rules").with("prefix", prefix);
+        uri.with("versions", Integer.toString(versions)).with("for", retention.toMillis() + "ms");
+        return command(new NodeRequest<>(HttpMethod.PUT, uri, Kind.SLOW, NodeResponse::json), Duration.ofSeconds(30));
+    }
+
+    @Override
+    public Future<Void> stopHistory(String prefix) {
+        RequestUri uri = new RequestUri("/v1/history-rules").with("prefix", prefix);
+        return command(new NodeRequest<>(HttpMethod.DELETE, uri, Kind.SLOW, response -> null), Duration.ofSeconds(30));
+    }
+
+    @Override
+    public Future<Void> eraseHistory(String key, boolean isPrefix) {
+        OptionsCheck.require(!key.isEmpty(), isPrefix ? "prefix" : "key", "must not be empty");
+        if (!isPrefix) {
+            RequestUri uri = new RequestUri("/v1/history/" + RequestUri.encode(key));
+            return command(new NodeRequest<>(HttpMethod.DELETE, uri, Kind.SLOW, response -> null));
+        }
+        RequestUri list = new RequestUri("/v1/kv?deleted=true&limit=50").with("prefix", key);
+        PagedRequest pages = new PagedRequest(dispatcher, null, "list", HttpMethod.GET, list);
+        return pages.from(null, WriteCertainty.ofRepeatable(), page -> {
+            JsonArray keys = page.getJsonArray("deleted", new JsonArray());
+            page.getJsonArray("keys").forEach(entry -> keys.add(((JsonObject) entry).getString("key")));
+            var erasures = keys.stream().map(each -> eraseHistory((String) each, false));
+            return Future.join(erasures.toList());
+        });
+    }
+
     private Future<JsonObject> status(RequestUri uri) {
         return dispatcher.call("status", new NodeRequest<>(HttpMethod.GET, uri, Kind.STATUS, NodeResponse::json), null);
     }

@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import io.trivet.api.KeyHistory;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
@@ -8,6 +9,7 @@ import io.trivet.api.LockOptions;
 import io.trivet.api.LockStatus;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.TransactionResult;
+import io.trivet.api.UndoPlan;
 import io.trivet.api.ViewOptions;
 import io.trivet.api.WatchOptions;
 import io.trivet.api.WriteOptions;
@@ -55,6 +57,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /** Implements {@link TrivetClient}. It reads all arguments on the caller's thread, so callers can reuse them. */
 public final class ClusterClient implements TrivetClient {
@@ -192,6 +195,21 @@ public final class ClusterClient implements TrivetClient {
         return dispatcher.isClosed()
                 ? Future.failedFuture(Problem.closed().toNotDone())
                 : new LiveView(dispatcher, prefix, options).start();
+    }
+
+    @Override
+    public Future<KeyHistory> history(String key) {
+        return new HistoryRequests(dispatcher, cancelled).history(key);
+    }
+
+    @Override
+    public Future<UndoPlan> planUndo(String key, boolean isPrefix, String to) {
+        return new HistoryRequests(dispatcher, cancelled).plan(key, isPrefix, to, null, new ArrayList<>());
+    }
+
+    @Override
+    public Future<List<String>> undo(UndoPlan plan, IntConsumer progress) {
+        return new HistoryRequests(dispatcher, cancelled).undo(plan, progress);
     }
 
     @Override

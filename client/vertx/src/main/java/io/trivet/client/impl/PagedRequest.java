@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Repeats a request with the {@code next} of each response as {@code after}, until a response has no {@code next}. */
 record PagedRequest(
@@ -22,21 +23,24 @@ record PagedRequest(
     }
 
     Future<Void> forEach(Consumer<JsonObject> onPage) {
-        return from(
-                null, method.equals(HttpMethod.GET) ? WriteCertainty.ofRead() : WriteCertainty.ofRepeatable(), onPage);
+        boolean isRead = method.equals(HttpMethod.GET);
+        return from(null, isRead ? WriteCertainty.ofRead() : WriteCertainty.ofRepeatable(), page -> {
+            onPage.accept(page);
+            return Future.succeededFuture();
+        });
     }
 
-    private Future<Void> from(String after, WriteCertainty certainty, Consumer<JsonObject> onPage) {
+    Future<Void> from(String after, WriteCertainty certainty, Function<JsonObject, Future<?>> onPage) {
         RequestUri uri = new RequestUri(keys.toString()).with("after", after);
         NodeRequest<JsonObject> request = new NodeRequest<>(method, uri, NodeRequest.Kind.SLOW, NodeResponse::json);
         request.certainty = certainty;
         request.abortedBy = abortedBy;
         return dispatcher.call(name, request, null).compose(page -> {
-            onPage.accept(page);
             // After one page of a deletion, a failure cannot mean that nothing was changed.
             certainty.addDoubt();
             String next = page.getString("next");
-            return next == null ? Future.succeededFuture() : from(next, certainty, onPage);
+            return onPage.apply(page)
+                    .compose(done -> next == null ? Future.succeededFuture() : from(next, certainty, onPage));
         });
     }
 }

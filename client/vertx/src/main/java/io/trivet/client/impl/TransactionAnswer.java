@@ -49,7 +49,7 @@ final class TransactionAnswer implements TransactionResult {
     private void add(String op, String key, JsonObject result) {
         switch (op) {
             case "get" -> reads.put(key, decode(result, OperationJson::read));
-            case "delete" -> deletions.put(key, decode(result, OperationJson::existed));
+            case "delete", "revert" -> deletions.put(key, decode(result, OperationJson::existed));
             default -> writes.put(key, decode(result, OperationJson::written));
         }
         if (op.equals("increment")) {

@@ -75,7 +75,7 @@ public final class BatchBuilder implements Batch {
         return addWrite(json, options, OperationJson::written);
     }
 
-    private <T> Future<T> addWrite(JsonObject json, WriteOptions options, Function<JsonObject, T> decoder) {
+    public <T> Future<T> addWrite(JsonObject json, WriteOptions options, Function<JsonObject, T> decoder) {
         OptionsCheck.require(options.getSession() == null, "session", "is not available in a batch");
         OptionsCheck.require(!options.isAcksAll(), "acksAll", "is not available in a batch");
         OptionsCheck.require(options.getTimeout() == null, "timeout", "belongs to the whole batch. Pass it to execute");
