@@ -50,7 +50,8 @@ class CliUsageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"get", "users add", "backup verify", "sites leave", "certs create", "completion"})
+    @ValueSource(
+            strings = {"get", "users add", "backup verify", "sites leave", "history", "certs create", "completion"})
     void everyKindOfCommandHasTheHelpOption(String command) {
         String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], command + " -h")
                 .exits(0)
@@ -62,7 +63,12 @@ class CliUsageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Use keys and locks, get", "Back up, backup", "Set up and run nodes, server", "Other, completion"})
+    @CsvSource({
+        "Use keys and locks, get",
+        "Back up and undo, backup",
+        "Set up and run nodes, server",
+        "Other, completion"
+    })
     void theHelpGroupsTheCommands(String heading, String firstCommand) {
         String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "--help").out();
         assertTrue(help.contains("\n" + heading + ":\n  " + firstCommand + " "), help);
@@ -75,6 +81,9 @@ class CliUsageTest {
         "local unp, unpause",
         "local --wo, --workers",
         "local status --d, --data",
+        "history keep --v, --versions",
+        "history k, keep",
+        "undo --s, --skip-unknown",
         "put --if-a, --if-absent"
     })
     void bashCompletesTheLastWord(String line, String expected, @TempDir Path directory) throws IOException {

@@ -18,7 +18,7 @@ final class CommandGroups {
         return group("Use keys and locks", "get put delete increment txn list count export import watch lock locks")
                 + group("Inspect a cluster", "status doctor top usage scrub report workers")
                 + group("Change a cluster", "drain undrain remove rebalance recover refill leave upgrade sites")
-                + group("Back up", "backup restore")
+                + group("Back up and undo", "backup restore history undo")
                 + group("Set up and run nodes", "server local init users certs")
                 + "%nOther:%n%s".formatted(help.commandList(unlisted));
     }

@@ -1,0 +1,148 @@
+package io.trivet.cli.keys;
+
+import io.trivet.api.KeyHistory;
+import io.trivet.cli.admin.StatusCommands;
+import io.trivet.cli.connection.ClientCommand;
+import io.trivet.cli.terminal.AlignedTable;
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.DurationArgument;
+import io.trivet.cli.terminal.EntryFormat;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code trivet history}. */
+@Command(
+        description = "Shows who changed a key, when, and how. Operators also turn histories on and off.",
+        customSynopsis = "trivet history [show|keep|rules|stop|erase] [OPTIONS] [KEY]",
+        footer = {
+            "  trivet history config/limit         shows the versions of a key",
+            "  trivet history keep app/ --for 30d  keeps replaced versions for 30 days",
+            "  trivet history rules                lists the prefixes that have a history",
+            "  trivet history stop config/         turns the history off",
+            "  trivet history erase config/token   erases the earlier versions for good"
+        })
+public final class HistoryCommand extends ClientCommand {
+
+    private static final List<String> ACTIONS = List.of("show", "keep", "rules", "stop", "erase");
+
+    @Parameters(arity = "1..2", paramLabel = "KEY", completionCandidates = Actions.class, description = "Or a prefix.")
+    private List<String> words;
+
+    @Option(names = "--versions", paramLabel = "N", description = "With keep: 1 to 100 earlier versions. Default: 10.")
+    private Integer count;
+
+    @Option(names = "--for", paramLabel = "TIME", description = "Default: 7d.", converter = DurationArgument.class)
+    private Duration retention;
+
+    @Option(names = "--prefix", description = "With erase: covers all keys that start with KEY, also deleted keys.")
+    private boolean prefix;
+
+    static final class Actions implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ACTIONS.iterator();
+        }
+    }
+
+    @Override
+    protected int run() {
+        String action = ACTIONS.contains(words.get(0)) ? words.remove(0) : "show";
+        boolean strayLimit = !action.equals("keep") && (count != null || retention != null);
+        if (words.size() != (action.equals("rules") ? 0 : 1) || strayLimit || prefix && action.equals("show")) {
+            throw CliFailure.usage("The arguments do not fit 'history " + action + "'. See 'trivet history --help'.");
+        }
+        return switch (action) {
+            case "keep" -> keep(words.get(0));
+            case "rules" -> listRules();
+            case "stop" -> stop(words.get(0));
+            case "erase" -> erase(words.get(0));
+            default -> show(client.history(words.get(0)).await());
+        };
+    }
+
+    private int keep(String keys) {
+        Duration time = retention == null ? Duration.ofDays(7) : retention;
+        var rule = client.admin().keepHistory(keys, count == null ? 10 : count, time);
+        return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
+    }
+
+    private int stop(String keys) {
+        client.admin().stopHistory(keys).await();
+        return done(JsonObject.of("stopped", keys), "The keys in '" + keys + "' no longer have a history.");
+    }
+
+    private int erase(String key) {
+        client.admin().eraseHistory(key, prefix).await();
+        return done(JsonObject.of("erased", key), "Erased. Backups and PostgreSQL's files may still have copies.");
+    }
+
+    private int listRules() {
+        JsonObject all = client.admin().historyRules().await();
+        if (shared.json()) {
+            return done(all, "");
+        }
+        AlignedTable table = new AlignedTable().row("PREFIX", "VERSIONS", "FOR", "UNDO BACK TO");
+        StatusCommands.objects(all, "rules").forEach(rule -> {
+            Duration time = Duration.ofMillis(rule.getLong("for_ms"));
+            String text = time.equals(Duration.ofDays(time.toDays())) ? time.toDays() + "d" : time.toMinutes() + "m";
+            table.row(rule.getString("prefix"), rule.getInteger("versions"), text, rule.getString("since"));
+        });
+        table.print(streams);
+        return 0;
+    }
+
+    private int show(KeyHistory history) {
+        List<KeyHistory.Version> versions = history.versions();
+        if (shared.json()) {
+            streams.printJson(JsonObject.of("complete_since", history.completeSince(), "truncated", history.truncated())
+                    .put("versions", versions.stream().map(HistoryCommand::json).toList()));
+            return 0;
+        }
+        for (int i = 0; i < versions.size(); i++) {
+            KeyHistory.Version version = versions.get(i);
+            String author = version.user().map(user -> " by " + user).orElse("");
+            streams.printFields(version.time() + "  " + version.change() + author);
+            printDifference(i + 1 < versions.size() ? linesOf(versions.get(i + 1)) : List.of(), linesOf(version));
+        }
+        String dropped = history.truncated() ? " Older versions were dropped or erased." : "";
+        streams.printFields("The history has every change since " + history.completeSince() + "." + dropped);
+        return 0;
+    }
+
+    private static JsonObject json(KeyHistory.Version version) {
+        JsonObject json = version.entry().map(EntryFormat::json).orElseGet(JsonObject::new);
+        version.user().ifPresent(user -> json.put("user", user));
+        return json.put("change", version.change()).put("time", version.time());
+    }
+
+    private static List<String> linesOf(KeyHistory.Version version) {
+        return version.entry()
+                .map(entry -> entry.hasValue() ? EntryFormat.text(entry) : "(" + entry.size() + " bytes, not kept)")
+                .map(text -> List.of(text.split("\n")))
+                .orElse(List.of());
+    }
+
+    /** Where the texts differ, this skips lines on the side that reaches a common line sooner. */
+    private void printDifference(List<String> before, List<String> after) {
+        LinkedList<String> older = new LinkedList<>(before);
+        LinkedList<String> newer = new LinkedList<>(after);
+        while (!older.isEmpty() || !newer.isEmpty()) {
+            int added = newer.indexOf(older.peek());
+            int removed = older.indexOf(newer.peek());
+            if (added == 0) {
+                older.remove();
+                newer.remove();
+            } else if (!older.isEmpty() && (added < 0 || removed > 0 && removed <= added)) {
+                streams.printFields("  - " + older.remove());
+            } else {
+                streams.printFields("  + " + newer.remove());
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.trivet.cli.keys;
+
+import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.UndoPlan;
+import io.trivet.cli.terminal.AlignedTable;
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.PrintableText;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command {@code trivet undo}. Its result is the plan, and the exit code says whether the plan was applied. */
+@Command(
+        description = "Returns a key or a prefix to an earlier state in its history.",
+        footer = {"  trivet undo config/limit", "  trivet undo --prefix config/ --to 10m --dry-run"})
+public final class UndoCommand extends KeyCommands.OnKey {
+
+    @Option(names = "--prefix", description = "Covers all keys that start with KEY. Needs --to.")
+    private boolean prefix;
+
+    @Option(names = "--to", paramLabel = "TIME", description = "10m (ago) or an ISO time. Default: previous version.")
+    private String to;
+
+    @Option(names = "--dry-run", description = "Only shows the plan.")
+    private boolean dryRun;
+
+    @Option(names = "--skip-unknown", description = "Leaves out the keys whose earlier state is unknown.")
+    private boolean skipUnknown;
+
+    @Option(names = "--yes", description = "Does not ask for confirmation on a terminal.")
+    private boolean confirmed;
+
+    @Override
+    protected int run() {
+        UndoPlan plan = client.planUndo(key, prefix, to).await();
+        print(plan);
+        plan.warnings().forEach(warning -> streams.tell("Warning: " + PrintableText.line(warning)));
+        if (!skipUnknown && !plan.unknown().isEmpty()) {
+            plan.unknown().forEach(step -> streams.tell("Earlier state unknown: " + PrintableText.line(step.key())));
+            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To undo the rest, add --skip-unknown.");
+        }
+        List<String> left = apply(plan.onlyWrites());
+        left.forEach(changed -> streams.tell("Changed after the plan, so not undone: " + PrintableText.line(changed)));
+        return left.isEmpty() ? 0 : CliFailure.CONDITION_FAILED;
+    }
+
+    private void print(UndoPlan plan) {
+        AlignedTable table = new AlignedTable().row("ACTION", "KEY", "LAST CHANGE", "BY");
+        JsonArray steps = new JsonArray();
+        for (UndoPlan.Step step : plan.steps()) {
+            String user = step.user().orElse(null);
+            String reason = step.reason().orElse(null);
+            table.row(step.action() + (reason == null ? "" : " (" + reason + ")"), step.key(), step.changedAt(), user);
+            steps.add(JsonObject.of("key", step.key(), "action", step.action(), "reason", reason, "user", user)
+                    .put("changed_at", step.changedAt()));
+        }
+        if (shared.json()) {
+            streams.printJson(JsonObject.of("to", plan.to().orElse(null), "steps", steps, "warnings", plan.warnings()));
+        } else if (!steps.isEmpty()) {
+            table.print(streams);
+        }
+    }
+
+    private List<String> apply(UndoPlan plan) {
+        int count = plan.steps().size();
+        String manner = plan.atomic() ? "in one transaction" : "in batches. This undo is too large to be atomic";
+        streams.tell(count == 0 ? "There is nothing to undo." : "Keys to change: " + count + ", " + manner + ".");
+        String advice =
+                plan.to().map(time -> "To repeat this undo, use: --to " + time).orElse("");
+        plan.to().ifPresent(time -> streams.tell(advice));
+        if (dryRun || count == 0) {
+            streams.tell("Nothing was changed.");
+            return List.of();
+        }
+        if (!confirmed && streams.inputIsTerminal() && streams.errorIsTerminal()) {
+            askToType("undo");
+        }
+        try {
+            List<String> left = client.undo(plan, done -> streams.tell(done + " of " + count + " keys ..."))
+                    .await();
+            streams.tell("Changed keys: " + (count - left.size()) + ".");
+            return left;
+        } catch (OutcomeUnknownException unknown) {
+            throw new CliFailure(CliFailure.UNKNOWN, (unknown.getMessage() + " " + advice).strip());
+        } catch (NotDoneException refused) {
+            if (plan.atomic() && refused.type().equals("content-too-large")) {
+                return apply(plan.inBatches());
+            }
+            throw refused;
+        }
+    }
+}
