@@ -26,6 +26,8 @@ final class Chromium implements AutoCloseable {
     private static final Map<String, String> EXPECTED_FAILURES = Map.of(
             "/v1/kv/",
             "status of 4",
+            "/v1/history/",
+            "Failed to load resource",
             "/v1/kv?",
             "status of 403",
             "/console/",

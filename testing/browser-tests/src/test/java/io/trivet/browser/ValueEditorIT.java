@@ -106,6 +106,30 @@ final class ValueEditorIT {
     }
 
     @Test
+    void findsADeletedKeyAndRestoresAVersion() {
+        String address = cluster.url() + "/v1/kv/config/shop";
+        screen.openKey("config/shop");
+        assertThat(page.locator("#history")).containsText("trivet history keep");
+        assertTrue(page.request()
+                .put(cluster.url() + "/v1/history-rules?prefix=config/")
+                .ok());
+        screen.save("open\nlimit 10", "Saved as version 1");
+        screen.save("open\nlimit 0", "Saved as version 2");
+        assertTrue(page.request().delete(address).ok());
+
+        page.fill("#prefix", "config/");
+        page.check("#with-deleted");
+        page.click(".keys del");
+        Locator versions = page.locator(".history-version");
+        assertThat(versions.nth(1).locator("del, ins")).hasText(new String[] {"- limit 10", "+ limit 0"});
+        versions.nth(2).locator("button").click();
+        page.click("#confirm [value=yes]");
+        assertThat(page.locator("#value")).hasValue("open\nlimit 10");
+        assertThat(versions.first()).containsText("Undo");
+        assertTrue(page.request().delete(address).ok());
+    }
+
+    @Test
     void theLocksViewFollowsTheHolders() {
         screen.showView("locks");
         assertThat(page.locator("#lock-list")).containsText("Nobody holds a lock.");

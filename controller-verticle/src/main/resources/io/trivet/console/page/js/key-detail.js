@@ -1,8 +1,9 @@
-// The panel for one key: its value, the edit buttons, its replicas and its changes.
+// The panel for one key: its value, the edit buttons, its history, its replicas and its changes.
 
 import { confirmAction } from "./confirm.js";
 import { h, setText, show } from "./dom.js";
 import { watchKey } from "./key-changes.js";
+import { keyHistory } from "./key-history.js";
 import { replicas } from "./key-replicas.js";
 import { keySource } from "./key-source.js";
 import { keep, load, NO_VALUE, remove, save } from "./key-value.js";
@@ -38,6 +39,7 @@ function openKey(store, key, root, onChange) {
   const source = keySource(store);
   const statusLine = h("p", { class: "message", role: "status" });
   const versionRoot = h("div", { class: "conflict", hidden: true });
+  const historyRoot = h("div", { id: "history" });
   const replicaRoot = h("div", { class: "replicas" });
   const changeRoot = h("div");
   const readButton = h("button", {}, "Read");
@@ -54,12 +56,17 @@ function openKey(store, key, root, onChange) {
     statusLine,
     editConflict,
     formatted,
+    h("h3", {}, "History"), historyRoot,
     h("h3", {}, "Replicas"), replicaRoot,
     h("h3", {}, "Live changes"), changeRoot);
   const replicaView = replicas(key, replicaRoot, store);
-  const versionView = keyVersions(store, key, versionRoot, isReadOnly ? undefined : keepVersion,
+  const versionView = keyVersions(store, key, versionRoot, isReadOnly ? undefined : (version, etag) => replaceValue(() => keep(path, version, etag)),
     () => value.value === loaded.text && read());
-  const changes = watchKey(key, changeRoot, replicaView.refresh);
+  const historyView = keyHistory(key, historyRoot, isReadOnly ? undefined : replaceValue);
+  const changes = watchKey(key, changeRoot, () => {
+    replicaView.refresh();
+    historyView.onChange();
+  });
   setLoaded({ readOnlyReason: "The value has not been read" });
   read();
 
@@ -96,6 +103,7 @@ function openKey(store, key, root, onChange) {
       return edit(found);
     });
     replicaView.refresh();
+    historyView.refresh();
   }
 
   /** Puts a value into the text area, and returns the text for the status line. */
@@ -132,7 +140,8 @@ function openKey(store, key, root, onChange) {
   }
 
   async function deleteKey() {
-    if (await confirmAction("Delete", `the key ${key}`, "You cannot undo this.")) {
+    const consequence = historyView.keepsPresentValue() ? "Its value stays readable in its history." : "You cannot undo this.";
+    if (await confirmAction("Delete", `the key ${key}`, consequence)) {
       await change("Deleting …", () => remove(path), () => "Deleted.");
     }
   }
@@ -142,9 +151,9 @@ function openKey(store, key, root, onChange) {
       ({ version }) => `Saved as version ${version} on a majority of the replicas.`);
   }
 
-  async function keepVersion(version, etag) {
+  async function replaceValue(request) {
     let isKept = false;
-    await runWithStatus("Saving …", () => keep(path, version, etag), () => {
+    await runWithStatus("Saving …", request, () => {
       isKept = true;
       return "Saved.";
     });
@@ -169,6 +178,7 @@ function openKey(store, key, root, onChange) {
     }
     onChange();
     replicaView.refresh();
+    historyView.onChange();
   }
 
   /** Runs a request and shows its result, unless a newer request has started in the meantime. */
@@ -191,6 +201,7 @@ function openKey(store, key, root, onChange) {
     source.stop();
     replicaView.stop();
     versionView.stop();
+    historyView.stop();
     changes.stop();
   };
 }

@@ -14,7 +14,9 @@ export function keyList(store, root, onChoose) {
   const input = h("input", { type: "search", id: "prefix", placeholder: "All keys that begin with …", autocomplete: "off", spellcheck: "false" });
   const keyInput = h("input", { type: "text", id: "new-key", placeholder: "A key, such as plum", autocomplete: "off", spellcheck: "false" });
   const conflicts = h("input", { type: "checkbox", id: "only-conflicts", onchange: find });
-  const filter = h("label", { class: "only-conflicts small", hidden: true }, conflicts, "Only conflicts between sites");
+  const filter = h("label", { class: "key-filter small", hidden: true }, conflicts, "Only conflicts between sites");
+  const deleted = h("input", { type: "checkbox", id: "with-deleted", onchange: find });
+  const deletedFilter = h("label", { class: "key-filter small" }, deleted, "Show deleted keys that have a history");
   const list = h("ul", { class: "keys" });
   const note = h("p", { class: "soft small", role: "status" });
   const more = h("button", { type: "button", hidden: true }, "More");
@@ -25,7 +27,7 @@ export function keyList(store, root, onChoose) {
   show(root,
     h("form", { class: "line", onsubmit: open }, h("label", { for: "new-key" }, "Open a key"), keyInput, h("button", {}, "Open")),
     h("form", { class: "line", onsubmit: find }, h("label", { for: "prefix" }, "Find keys"), input, h("button", {}, "Find")),
-    filter, up, list, more, note);
+    deletedFilter, filter, up, list, more, note);
   store.on(["sites"], () => {
     filter.hidden = store.get("sites").plan === undefined && !conflicts.checked;
   });
@@ -76,13 +78,16 @@ export function keyList(store, root, onChoose) {
     }
     if (conflicts.checked) {
       query.set("conflicts", "true");
+    } else if (deleted.checked) {
+      query.set("deleted", "true");
     }
     try {
       const page = await json(`/v1/kv?${query}${conflicts.checked ? "" : "&delimiter=/"}`);
       if (requestNumber !== latestRequest) {
         return;
       }
-      const entries = [...(page.folders ?? []).map((key) => ({ key, folder: true })), ...page.keys];
+      const entries = [...(page.folders ?? []).map((key) => ({ key, folder: true })), ...page.keys,
+        ...(page.deleted ?? []).map((key) => ({ key, isDeleted: true }))];
       const visible = entries.filter(({ key }) => !key.startsWith(PROBE_PREFIX) || input.value.startsWith(PROBE_PREFIX.slice(0, -1)));
       show(list, after === undefined ? [] : [...list.children], visible.map(item));
       next = page.next;
@@ -102,10 +107,11 @@ export function keyList(store, root, onChoose) {
     }
   }
 
-  function item({ key, folder, version, size, conflicts: others }) {
-    const detail = folder ? "folder" : others === undefined ? `version ${version}, ${formatSize(size)}` : `${others + 1} versions`;
+  function item({ key, folder, isDeleted, version, size, conflicts: others }) {
+    const detail = folder ? "folder" : isDeleted ? "deleted"
+      : others === undefined ? `version ${version}, ${formatSize(size)}` : `${others + 1} versions`;
     return h("li", {}, h("button", { type: "button", onclick: () => (folder ? enter(key) : onChoose(key)) },
-      h("span", { class: "mono" }, key), h("span", { class: "soft small" }, detail)));
+      h(isDeleted ? "del" : "span", { class: "mono" }, key), h("span", { class: "soft small" }, detail)));
   }
 
   return { refresh: find };
