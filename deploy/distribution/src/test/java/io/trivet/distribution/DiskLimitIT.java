@@ -2,6 +2,7 @@ package io.trivet.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.Waits;
@@ -76,7 +77,10 @@ class DiskLimitIT {
                 new JsonObject(expect(200, "PUT", consul + "session/create", "{\"TTL\":\"1h\"}")).getString("ID");
         assertEquals("true", expect(200, "PUT", consul + "kv/leader?acquire=" + session, "me"));
 
+        expect(200, "PUT", api + "history-rules?prefix=config/", "");
+        expect(201, "PUT", api + "kv/config/token", "secret");
         fill();
+        eraseASecret();
 
         JsonObject refusal = new JsonObject(expect(507, "PUT", api + "kv/new", "1"));
         assertEquals("urn:trivet:problem:disk-full", refusal.getString("type"));
@@ -94,6 +98,14 @@ class DiskLimitIT {
 
         expect(200, "DELETE", api + "kv?prefix=logs/&timeout=30s", "");
         await(() -> send("PUT", api + "kv/new", LARGE).statusCode() < 300);
+    }
+
+    private void eraseASecret() {
+        expect(204, "DELETE", api + "kv/config/token", "");
+        assertTrue(expect(200, "GET", api + "history/config/token", "").contains("secret"));
+        expect(204, "DELETE", api + "history/config/token", "");
+        assertFalse(expect(200, "GET", api + "history/config/token", "").contains("secret"));
+        expect(204, "DELETE", api + "history-rules?prefix=config/", "");
     }
 
     private void fill() {

@@ -109,6 +109,7 @@ class LastReleaseIT {
         checkOldFeatures();
         features.assertServed();
         features.awaitScrub(409);
+        features.assertHistoriesRefused();
         assertTrue(next.trivet(cluster, "w1", "top").contains("Not counted: w2 runs Trivet 1.1.0"));
         checkFencingNumbers();
         addUser(next, "during", "--cluster");
@@ -116,6 +117,7 @@ class LastReleaseIT {
 
         steps.finalizeUpgrade(VERSION);
         features.awaitScrub(200);
+        features.assertUndoServed(eu.client());
         steps.refusePreviousRelease("w2", VERSION, "");
         steps.refusePreviousRelease("c1", VERSION, "");
         assertAll(

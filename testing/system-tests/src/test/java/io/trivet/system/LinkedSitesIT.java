@@ -70,6 +70,8 @@ class LinkedSitesIT {
         us.start(loop.vertx());
         us.client().put("private", "only in us").await();
         link();
+        assertDeclined("command-refused", us.client().admin().keepHistory("shared/", 10, Duration.ofDays(1)));
+        us.run("trivet undo --prefix home/ --to 1s").exits(5).says("sites");
         List.of(eu, us).forEach(SiteWriter::prepare);
         List.of(eu, us).forEach(site -> writers.add(new SiteWriter(site)));
 

@@ -3,6 +3,7 @@ package io.trivet.system.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.client.TrivetClient;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.support.TimedWait;
@@ -37,6 +38,7 @@ public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTes
     }
 
     public void prepare() {
+        calls.expect(201, node, "PUT /v1/kv/kept/a old");
         List.of("a", "b/1", "c").forEach(key -> calls.expect(201, node, "PUT /v1/kv/" + PREFIX + key + " 3"));
     }
 
@@ -56,6 +58,26 @@ public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTes
                 () -> Optional.of(calls.send(node, "POST /v1/scrub"))
                         .filter(response -> response.status() != status)
                         .map(response -> response.text()));
+    }
+
+    public void assertHistoriesRefused() {
+        for (String request : List.of(
+                "PUT /v1/history-rules?prefix=kept/",
+                "GET /v1/history/kept/a",
+                "DELETE /v1/history/kept/a",
+                "GET /v1/undo?key=kept/a",
+                "GET /v1/kv?prefix=kept/&deleted=true",
+                "POST /v1/txn {'operations':[{'op':'revert','key':'kept/a','from':1,'to':0}]}")) {
+            assertTrue(calls.expect(409, node, request).text().contains("upgrade-not-finalized"), request);
+        }
+    }
+
+    /** Brings back a value that the previous release has written. */
+    public void assertUndoServed(TrivetClient client) {
+        client.admin().keepHistory("kept/", 10, Duration.ofDays(1)).await();
+        assertTrue(client.delete("kept/a").await());
+        client.undo(client.planUndo("kept/a", false, null).await(), done -> {}).await();
+        assertEquals("old", client.get("kept/a").await().orElseThrow().text());
     }
 
     public void assertWritesReached(SiteUnderTest site) {
