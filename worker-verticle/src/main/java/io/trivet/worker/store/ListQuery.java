@@ -51,7 +51,8 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             %s as state, case when $8 then %s end as digest,
             octet_length(value) as size, case when $8 then value end as value,
             case when $8 then coalesce(octet_length(value), 0) else 0 end
-              + case when %s then octet_length(state) else 0 end as bytes""".formatted(StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED);
+              + case when %s then octet_length(state) else 0 end as bytes
+            """.formatted(StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED);
 
     /** A row with a history may be due although its value has not expired. */
     private static final String IS_LISTED =

@@ -1,5 +1,7 @@
 package io.trivet.client.impl;
 
+import io.trivet.api.OutcomeUnknownException;
+import io.trivet.api.NotDoneException;
 import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.impl.call.CallDispatcher;
@@ -228,7 +230,9 @@ final class AdminRequests implements TrivetAdmin {
             JsonArray keys = page.getJsonArray("deleted", new JsonArray());
             page.getJsonArray("keys").forEach(entry -> keys.add(((JsonObject) entry).getString("key")));
             var erasures = keys.stream().map(each -> eraseHistory((String) each, false));
-            return Future.join(erasures.toList());
+            return Future.join(erasures.toList()).recover(cause -> Future.failedFuture(
+cause instanceof NotDoneException refused && !refused.type().endsWith("not-allowed")
+? new OutcomeUnknownException(refused.type(), "Some histories may be erased, so repeat the call. One key failed with: " + refused.getMessage(), refused.problem(), null) : cause));
         });
     }
 

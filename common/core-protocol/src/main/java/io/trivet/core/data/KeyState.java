@@ -121,7 +121,8 @@ public record KeyState(
     }
 
     /**
-     * Returns when a value or an earlier version expires, or else when a tombstone's grace period starts. Sweeps ignore the row until then.
+     * Returns when a value or an earlier version expires, or else when a tombstone's grace period starts. Sweeps ignore
+     * the row until then.
      */
     public long dueAt() {
         long dueAt = isPresent() || !history.isEmpty() ? Math.min(expiresAt, history.dueAt()) : writtenAt;

@@ -9,7 +9,7 @@ final class ExactlyOnceMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "F2, F4: the decline of a retry is not recorded",
-                    in("WriteBatchApplier").replace("!mayBeDuplicate", "true")),
+                    in("WriteBatchApplier").replace("if (!mayBeDuplicate)", "if (true)")),
             Mutant.of(
                     "F3: ids are looked up only for retries",
                     in("WriteBatchApplier")

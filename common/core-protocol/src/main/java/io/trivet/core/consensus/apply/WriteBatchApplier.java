@@ -116,8 +116,7 @@ public final class WriteBatchApplier {
         }
         Operation.Action action = operation.action();
         if (action instanceof Operation.Action.Erase) {
-            changeHistory(VersionList::erased);
-            return record(operation, reply(Kind.TOUCHED, 0));
+            return erase(operation, mayBeDuplicate);
         }
         causalRound = 0;
         if (action instanceof Operation.Action.Causal causal) {
@@ -146,7 +145,16 @@ public final class WriteBatchApplier {
         return outcome;
     }
 
-    /** Repeating a merge changes nothing, so the row need not remember it. */
+    /** Operators erase whole prefixes on full disks, so a key without a history is not written again. */
+private OperationOutcome erase(Operation operation, boolean mayBeDuplicate) {
+if (state.history().isEmpty() && !mayBeDuplicate) {
+return new OperationOutcome.Done(reply(Kind.TOUCHED, 0));
+}
+changeHistory(VersionList::erased);
+return record(operation, reply(Kind.TOUCHED, 0));
+}
+
+/** Repeating a merge changes nothing, so the row need not remember it. */
     private OperationOutcome merge(Operation.Action.Merge merge) {
         Optional<SharedRow> theirs = shared.flatMap(key -> key.admit(merge));
         if (theirs.isPresent() && !shared.get().hasRoom(state, theirs.get())) {
@@ -216,7 +224,7 @@ public final class WriteBatchApplier {
         try {
             long before = 0;
             if (state.content() instanceof KeyState.Content.Value value) {
-                before = parseDecimal(value.bytes());
+                before = Operation.Action.Increment.parseDecimal(value.bytes());
                 type = value.mediaType();
             }
             sum = Math.addExact(before, increment.delta());
@@ -254,15 +262,7 @@ public final class WriteBatchApplier {
                 operation, new WriteReply(written.kind(), written.etag(), written.version(), permit, fencingNumber));
     }
 
-    /** Accepts only ASCII digits and a sign. {@link Long#parseLong} alone would also accept other Unicode digits. */
-    private static long parseDecimal(Bytes bytes) {
-        for (byte each : bytes.array()) {
-            if (each < '0' && each != '-' && each != '+' || each > '9') {
-                throw new NumberFormatException("not a decimal number");
-            }
-        }
-        return Long.parseLong(bytes.text());
-    }
+    
 
     private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, Kind kind) {
         return decline(operation, mayBeDuplicate, reply(kind, 0));
