@@ -1,5 +1,8 @@
 package io.trivet.simulation.scenario;
 
+import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupRequestHandler;
+import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.OperationOutcome;
@@ -35,6 +38,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /** Models one worker of a {@link ScriptedCluster}: its database and the process that receives its messages. */
 final class ScriptedWorker {
@@ -174,6 +178,15 @@ final class ScriptedWorker {
     Future<List<String>> list(Runnable beforeQuery, Runnable afterQuery) {
         rows.aroundLists(beforeQuery, afterQuery);
         return list(newListing(), LaneQuery.NO_SNAPSHOT);
+    }
+
+    Future<BackupResponse> backUpFirstPage() {
+        SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
+        BackupRequestHandler backups =
+                new BackupRequestHandler(time, () -> Optional.of(replica), BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
+        UUID id = new UUID(0, 1);
+        backups.handle(new BackupRequest(0, id, 1, 1, 0, new BackupRequest.Step.Start(Bytes.EMPTY)));
+        return backups.handle(new BackupRequest(0, id, 2, 1, 1, new BackupRequest.Step.Copy(Bytes.EMPTY, 10)));
     }
 
     LaneKeyListing newListing() {

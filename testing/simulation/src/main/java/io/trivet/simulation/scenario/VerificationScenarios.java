@@ -6,24 +6,18 @@ import static io.trivet.simulation.scenario.ScriptedCluster.C;
 import static io.trivet.simulation.scenario.ScriptedCluster.D;
 import static io.trivet.simulation.scenario.ScriptedCluster.E;
 
-import io.trivet.core.backup.BackupRequest;
-import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.planning.ClusterHealth;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.fixture.SimScheduler;
-import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** The {@link Scenario}s in which a new leader must be verified. */
 final class VerificationScenarios {
@@ -42,14 +36,7 @@ final class VerificationScenarios {
         cluster.dropOwn(ReplicaRequest.ListKeys.class::isInstance);
         cluster.lead(A);
 
-        BackupRequestHandler backups = new BackupRequestHandler(
-                new SimScheduler(cluster.time(), 0, SimWallClock.exact()),
-                () -> Optional.of(cluster.worker(A).replica()),
-                BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
-        UUID id = new UUID(0, 1);
-        backups.handle(new BackupRequest(0, id, 1, 1, 0, new BackupRequest.Step.Start(Bytes.EMPTY)));
-        Future<BackupResponse> page =
-                backups.handle(new BackupRequest(0, id, 2, 1, 1, new BackupRequest.Step.Copy(Bytes.EMPTY, 10)));
+        Future<BackupResponse> page = cluster.worker(A).backUpFirstPage();
         cluster.run(50);
         return page.result().values().stream()
                 .filter(item -> item.value().orElseThrow().text().equals("orphan"))

@@ -20,8 +20,6 @@ import static io.trivet.simulation.scenario.ScriptedCluster.isolate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.backup.BackupRequest;
-import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.data.Bytes;
@@ -32,7 +30,6 @@ import io.trivet.simulation.scenario.DamageScenarios.Damage;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The schedules with damage that no mutant needs. */
@@ -154,14 +151,7 @@ class DamageScenarioTest {
         cluster.drop(isolate(C));
         assertPasses(expectRead(cluster, A, IN_DOUBT));
         cluster.run(REPAIR_MILLIS);
-        BackupRequestHandler backups = new BackupRequestHandler(
-                cluster.worker(A).leader().leadership().env().scheduler(),
-                () -> Optional.of(cluster.worker(A).replica()),
-                BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
-        UUID id = new UUID(1, 1);
-        backups.handle(new BackupRequest(0, id, 1, 0, 0, new BackupRequest.Step.Start(Bytes.EMPTY)));
-        Future<BackupResponse> page =
-                backups.handle(new BackupRequest(0, id, 2, 1, 1, new BackupRequest.Step.Copy(Bytes.EMPTY, 10)));
+        Future<BackupResponse> page = cluster.worker(A).backUpFirstPage();
         cluster.run(300);
         assertEquals(BackupResponse.Status.IN_DOUBT, page.result().status());
     }
