@@ -10,6 +10,7 @@ import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -116,7 +117,7 @@ final class ListIndex {
     }
 
     /** Takes the index out of use if it lacks a key of the range, as after damage. Returns whether it did. */
-    record Check(int lanes) implements FencedQuery<KeyRange, Boolean> {
+    record Check(int lanes) implements FencedQuery<KeyRange, Void> {
 
         private static final String SQL = Fence.READ_GUARD + """
                 select case when $3 >= 0 and %s and exists (
@@ -141,12 +142,11 @@ final class ListIndex {
         }
 
         @Override
-        public List<Boolean> results(List<KeyRange> requests, RowSet<Row> found) {
-            boolean discarded = found.iterator().next().getBoolean(0);
-            if (discarded) {
+        public List<Void> results(List<KeyRange> requests, RowSet<Row> found) {
+            if (found.iterator().next().getBoolean(0)) {
                 LOG.warn("The index for lists is damaged, so lists may have lacked keys. It will be built again.");
             }
-            return List.of(discarded);
+            return Collections.singletonList(null);
         }
     }
 }

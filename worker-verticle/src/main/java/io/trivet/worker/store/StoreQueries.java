@@ -67,7 +67,7 @@ final class StoreQueries {
     private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
     private final QueryQueue<ListQuery.Request, Optional<ListPage>> listsByIndex;
     private final QueryQueue<ListQuery.Request, Optional<ListPage>> listsByPartition;
-    private final QueryQueue<KeyRange, Boolean> indexChecks;
+    private final QueryQueue<KeyRange, Void> indexChecks;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
     private final QueryQueue<Supplier<Future<Void>>, Integer> tasks;
     private final QueryQueue<KeyRange, ReplicaResponse.RangeDigest> digests;
@@ -297,7 +297,7 @@ final class StoreQueries {
         return ranges.submit(range);
     }
 
-    Future<Boolean> checkListIndex(KeyRange range) {
+    Future<Void> checkListIndex(KeyRange range) {
         return indexChecks.submit(range);
     }
 

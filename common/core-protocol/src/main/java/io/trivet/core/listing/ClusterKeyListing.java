@@ -129,11 +129,10 @@ public final class ClusterKeyListing implements KeyListing {
 
         /** Each attempt costs a search for leaders, so the pauses grow with the time that has passed. */
         private void retry(Promise<Page> done) {
-            long millisLeft = deadline - scheduler.nowMillis();
-            long pauseMillis = RETRY_DELAY_MILLIS + (query.timeoutMillis() - millisLeft) / WAIT_PER_PAUSE;
+            long pauseMillis = RETRY_DELAY_MILLIS + waitedMillis() / WAIT_PER_PAUSE;
             if (measured.page().more()) {
                 done.complete(Page.TOO_LARGE);
-            } else if (pauseMillis < millisLeft && !allRoutes().anyUnavailable) {
+            } else if (scheduler.nowMillis() + pauseMillis < deadline && !allRoutes().anyUnavailable) {
                 scheduler.schedule(pauseMillis, () -> new SnapshotAttempt(query, deadline, knownToFit).run(done));
             } else {
                 done.fail(new UnavailableException("No snapshot: a leader is not ready, or the keys are too busy."));
@@ -154,11 +153,14 @@ public final class ClusterKeyListing implements KeyListing {
             }
             // While a lane rests, two rounds in quick succession may still fit between two writes.
             Future<Void> delayed = scheduler.delay(delayMillis);
-            long waitedMillis = query.timeoutMillis() - (deadline - scheduler.nowMillis());
-            boolean overdue = waitedMillis >= Math.min(OVERDUE_MILLIS, query.timeoutMillis() / 2);
+            boolean overdue = waitedMillis() >= Math.min(OVERDUE_MILLIS, query.timeoutMillis() / 2);
             return restMillis == 0 || overdue && last == Step.MARK
                     ? delayed.map(Optional.of(Step.HOLD))
                     : delayed.compose(elapsed -> markAll(Step.MARK)).map(Optional.of(Step.MARK));
+        }
+
+        private long waitedMillis() {
+            return query.timeoutMillis() - (deadline - scheduler.nowMillis());
         }
 
         /** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
