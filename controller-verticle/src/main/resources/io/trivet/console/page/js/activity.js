@@ -1,4 +1,4 @@
-// Polls the cluster's activity for the charts, the tables and the headline.
+// Polls the cluster's activity for the charts, the tables, the events and the headline.
 
 import { send } from "./api.js";
 import { setText } from "./dom.js";
@@ -6,12 +6,12 @@ import { setText } from "./dom.js";
 const POLL_MILLIS = 5000;
 const TIMEOUT_MILLIS = 10000;
 
-export function activity(store, root, note) {
+export function activity(store, root, note, events) {
   let loading = false;
 
   /** Every node works for the answer, so the page asks only while it shows the result. */
   async function refresh() {
-    if (loading || document.hidden || !root.checkVisibility()) {
+    if (loading || document.hidden || !(root.checkVisibility() || events.checkVisibility())) {
       return;
     }
     loading = true;

@@ -53,7 +53,7 @@ const detail = keyDetail(store, byId("key-detail"), () => list.refresh());
 const list = keyList(store, byId("key-list"), (key) => detail.open(key));
 const lockList = locks(store, byId("lock-list"), () => !byId("view-locks").hidden);
 const checks = doctor(store, byId("doctor"), byId("findings"), byId("doctor-link"));
-const figures = activity(store, byId("activity"), byId("activity-note"));
+const figures = activity(store, byId("activity"), byId("activity-note"), byId("timeline"));
 const panelsOfView = { cluster: [checks, figures], status: [checks], keys: [list], locks: [lockList] };
 views((view) => {
   // Every view shows the links, so that the user can cut a link while editing a key.
