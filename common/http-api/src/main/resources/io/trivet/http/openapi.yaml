@@ -3123,8 +3123,8 @@ components:
           items:
             type: object
             properties:
-              kind: { type: string, enum: [slow_node, slow_disk] }
-              node: { type: string }
+              kind: { type: string, enum: [slow_node, slow_disk, flood] }
+              node: { type: string, description: Absent for a flood }
               description: { type: string }
         total: { $ref: '#/components/schemas/RequestLoad' }
         keys: { type: array, items: { $ref: '#/components/schemas/RequestLoad' } }
@@ -3158,12 +3158,13 @@ components:
                   time: { type: integer, format: int64, description: The start of the step in seconds since 1970 }
     RequestLoad:
       type: object
-      description: A list of loads has the 30 names with the largest share of the requests, bytes or time.
-      required: [requests, bytes, micros]
+      description: A list of loads has the 30 names with the largest share of any of these figures.
+      required: [requests, bytes, written_bytes, micros]
       properties:
         name: { type: string }
         requests: { type: integer, format: int64, description: A request counts once for each of its keys. }
         bytes: { type: integer, format: int64, description: The bodies of the requests and responses }
+        written_bytes: { type: integer, format: int64, description: The bodies of the requests alone }
         micros: { type: integer, format: int64, description: The sum of the latencies }
     RequestRates:
       type: object

@@ -3,6 +3,7 @@ package io.trivet.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.Bytes;
 import io.trivet.fixture.Waits;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.backend.FinishedRequest.Key;
@@ -31,12 +32,13 @@ final class FinishedRequestTest {
         RawHttpResponse response = server.call(method, target, body);
         Waits.awaitThat(() -> !finished.isEmpty());
         assertEquals(body.length() + response.body().length, finished.element().bytes());
+        assertEquals(body.length(), finished.element().requestBytes());
         return finished.remove();
     }
 
     @Test
     void allApisAndBothPathsReportTheirKey() {
-        List<Key> key = List.of(new Key("a", false, 0));
+        List<Key> key = List.of(new Key(Bytes.utf8("a"), false, 0));
         server.get("/v1/cluster").is(200);
         assertEquals(key, call("PUT", "/v1/kv/a", "123").keys());
         assertEquals(key, call("POST", "/v1/kv/a/increment", "").keys());
@@ -47,7 +49,7 @@ final class FinishedRequestTest {
         }
         assertTrue(server.metric("http.fast") > 0);
         assertEquals(
-                List.of(new Key("a", true, 0)),
+                List.of(new Key(Bytes.utf8("a"), true, 0)),
                 call("GET", "/v1/kv?prefix=a", "").keys());
     }
 
@@ -59,13 +61,13 @@ final class FinishedRequestTest {
 
     @Test
     void batchesAndTransactionsReportTheirLargeValues() {
-        Key large = new Key("a", false, 100_000);
+        Key large = new Key(Bytes.utf8("a"), false, 100_000);
         assertEquals(
                 List.of(large), call("PUT", "/v1/kv/a", "x".repeat(100_000)).keys());
         String gets = "{'operations':[{'op':'get','key':'a'},{'op':'get','key':'b'}]}".replace('\'', '"');
         for (String path : List.of("/v1/batch", "/v1/txn")) {
             assertEquals(
-                    List.of(large, new Key("b", false, 0)),
+                    List.of(large, new Key(Bytes.utf8("b"), false, 0)),
                     call("POST", path, gets).keys());
         }
     }

@@ -201,9 +201,9 @@ class RequestTracingTest {
 
     private void finish(int second, long micros) {
         long now = Duration.ofSeconds(second).toNanos();
-        FinishedRequest.Timing timing =
-                new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), now, now, RequestTimeline.NONE);
-        tracer.accept(new FinishedRequest("/kv", true, false, 200, "", "", List.of(), 0, micros, Optional.of(timing)));
+        FinishedRequest.Timing timing = new FinishedRequest.Timing(
+                "GET", MultiMap.caseInsensitiveMultiMap(), now, now, new RequestTimeline(() -> now));
+        tracer.accept(new FinishedRequest("/kv", true, false, 200, "", "", List.of(), 0, 0, micros, timing));
     }
 
     /** A test cannot set variables, but the SDK also reads system properties. */

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /** The counters and histograms of one period. Those of several periods or nodes can be added up. */
 final class ActivityCounts {
-    /** Each bucket is this much wider than the one before, so a percentile is off by at most 10 %. */
-    private static final double GROWTH = 1.2;
+    /** Each bucket is 20 % wider than the one before, so a percentile is off by at most 10 %. */
+    private static final double LOG_GROWTH = Math.log(1.2);
 
     private static final int BUCKETS = 100;
 
@@ -54,7 +54,7 @@ final class ActivityCounts {
     }
 
     void record(Histogram histogram, long micros) {
-        int bucket = (int) Math.round(Math.log(Math.max(1, micros)) / Math.log(GROWTH));
+        int bucket = (int) Math.round(Math.log(Math.max(1, micros)) / LOG_GROWTH);
         values[histogram.start() + Math.min(bucket, BUCKETS - 1)]++;
     }
 
@@ -68,7 +68,7 @@ final class ActivityCounts {
         for (int bucket = 0; bucket < BUCKETS; bucket++) {
             rank -= values[histogram.start() + bucket];
             if (rank <= 0) {
-                return Optional.of(Math.round(Math.pow(GROWTH, bucket)));
+                return Optional.of(Math.round(Math.exp(LOG_GROWTH * bucket)));
             }
         }
         return Optional.empty();

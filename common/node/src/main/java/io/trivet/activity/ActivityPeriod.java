@@ -47,8 +47,9 @@ final class ActivityPeriod {
         if ((long) (counts.get(kind) * Math.E) % weight != 0) {
             return this;
         }
+        long requests = Math.max(weight, request.keys().size());
         RequestLoad load =
-                new RequestLoad(Math.max(weight, request.keys().size()), weight * request.bytes(), weight * micros);
+                new RequestLoad(requests, weight * request.bytes(), weight * request.requestBytes(), weight * micros);
         total = total.plus(load);
         users.add(request.user(), load);
         addresses.add(request.address(), load);
@@ -72,17 +73,18 @@ final class ActivityPeriod {
 
     /** Each key gets the bytes of its own large value, and an equal part of all else. */
     private void divideAmongKeys(RequestLoad load, List<Key> used) {
+        int parts = used.size();
         long largeBytes = used.stream().mapToLong(Key::largeBytes).sum();
         for (Key key : used) {
-            long bytes =
-                    Math.min(load.bytes(), key.largeBytes()) + Math.max(0, load.bytes() - largeBytes) / used.size();
-            RequestLoad part = new RequestLoad(load.requests() / used.size(), bytes, load.micros() / used.size());
-            (key.isPrefix() ? prefixes : keys).add(key.name(), part);
-            addToFolders(key.name(), part);
+            long bytes = Math.min(load.bytes(), key.largeBytes()) + Math.max(0, load.bytes() - largeBytes) / parts;
+            long written = bytes * load.written() / Math.max(1, load.bytes());
+            addToTables(key, new RequestLoad(load.requests() / parts, bytes, written, load.micros() / parts));
         }
     }
 
-    private void addToFolders(String key, RequestLoad load) {
+    private void addToTables(Key used, RequestLoad load) {
+        String key = used.name().text();
+        (used.isPrefix() ? prefixes : keys).add(key, load);
         int levels = 0;
         for (int end = 1; end < key.length() && levels < PREFIX_LEVELS; end++) {
             if (key.charAt(end - 1) == '/' || key.charAt(end - 1) == ':') {
@@ -98,6 +100,12 @@ final class ActivityPeriod {
         for (int index = 0; index < tables.size(); index++) {
             other.tables.get(index).loads().forEach(tables.get(index)::add);
         }
+    }
+
+    /** Tells whether one key has taken most of a minute's time, and as much as four requests at every moment. */
+    boolean hasFloodedKey() {
+        long limitMicros = Math.max(4 * 60_000_000, total.micros() / 2);
+        return keys.loads().values().stream().anyMatch(key -> key.micros() > limitMicros);
     }
 
     JsonObject tablesToJson(User reader) {

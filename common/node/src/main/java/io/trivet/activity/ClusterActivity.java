@@ -11,6 +11,7 @@ import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class ClusterActivity {
     private final Map<String, ActivityCounts> nodes = new TreeMap<>();
     private final Map<Long, ActivityCounts> steps = new TreeMap<>();
     private final ActivityPeriod minute = new ActivityPeriod();
+    private final List<JsonObject> findings = new ArrayList<>();
     private final JsonObject forAllUsers;
 
     /** @param snapshots by name, the answer of each node that has answered */
@@ -38,7 +40,11 @@ public final class ClusterActivity {
         long minuteMillis = (ActivityRecorder.STEPS_PER_MINUTE - 1) * STEP_MILLIS + nowMillis % STEP_MILLIS;
         JsonArray figures = new JsonArray();
         snapshots.forEach((name, bytes) -> figures.add(add(name, new ByteReader(bytes.array()), minuteMillis / 1e3)));
-        JsonArray findings = new JsonArray();
+        ActivityCounts lastStep = steps.getOrDefault(nowMillis / STEP_MILLIS - 1, new ActivityCounts());
+        if (lastStep.percentileMicros(Histogram.REQUEST, 99).orElse(0L) > SLOW_MICROS && minute.hasFloodedKey()) {
+            // All users see the findings, so they must not name a key.
+            findings.add(JsonObject.of("kind", "flood", "description", "One key is flooded with requests."));
+        }
         for (String name : nodes.keySet()) {
             // A slow node also sees its commits late, so these say nothing about its disk.
             compare(name, Histogram.EVENT_LOOP_DELAY, "slow_node", name + " is slow: its tasks wait")
@@ -77,6 +83,10 @@ public final class ClusterActivity {
     /** Returns the response to {@code GET /v1/activity}. */
     public JsonObject toJson(User reader) {
         return minute.tablesToJson(reader).mergeIn(forAllUsers);
+    }
+
+    public List<String> slowdowns() {
+        return findings.stream().map(found -> found.getString("description")).toList();
     }
 
     private static String explainSilence(NodeStatus status) {

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 
 /**
  * The load of the heaviest names. A full table forgets its lighter half, so a figure can be too low.
- * A name with 3 % of the requests, bytes or time always stays, because fewer than half of the names can have that much.
+ * A name with 4 % of any part of the load always stays, because fewer than half of the names can have that much.
  */
 record LoadTable(Map<String, RequestLoad> loads) {
     static final int CAPACITY = 256;

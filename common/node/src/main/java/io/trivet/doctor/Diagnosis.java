@@ -21,6 +21,7 @@ record Diagnosis(Examination found) {
                 replicas.partitions(),
                 network.network(),
                 network.clocks(),
+                nodes.speed(),
                 nodes.versions(),
                 upkeep.configuration(),
                 upkeep.certificates(),

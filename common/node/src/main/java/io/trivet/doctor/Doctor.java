@@ -164,9 +164,10 @@ public final class Doctor {
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();
         answers.add(siteStatus);
+        Future<ClusterActivity> lastMinute = activity();
         return Future.join(answers)
-                .otherwiseEmpty()
-                .map(all -> new Examination(
+                .transform(all -> lastMinute)
+                .map(load -> new Examination(
                         self,
                         cluster.nodes(),
                         cluster.map().map(cluster::partitionHealth),
@@ -174,6 +175,7 @@ public final class Doctor {
                         byNode,
                         Optional.ofNullable(siteStatus.result()),
                         inventories,
+                        load.slowdowns(),
                         scheduler.wallClockMillis() / 1_000));
     }
 

@@ -32,6 +32,7 @@ record Examination(
         Map<String, NodeFacts> facts,
         Optional<JsonObject> sites,
         Map<String, NodeInventory> inventories,
+        List<String> slowdowns,
         long nowSeconds) {
 
     /** A worker that is down may share its name with the worker that has replaced it. */

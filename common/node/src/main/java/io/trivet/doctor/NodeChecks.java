@@ -175,6 +175,15 @@ record NodeChecks(Examination found) {
                 "controller", active.orElse("") + " is active.", active.isEmpty() ? List.of(none) : List.of());
     }
 
+    /** A slowdown is only a warning, because it endangers no data, and is normal just after a start. */
+    CheckResult speed() {
+        String fix = "Run 'trivet top' to see the load of each key, user and node. See docs/how-to/troubleshoot.md.";
+        List<Finding> findings = found.slowdowns().stream()
+                .map(what -> new Finding(WARNING, what, "Clients may wait longer, or time out.", fix))
+                .toList();
+        return CheckResult.of("speed", "No node, disk or key stands out. 'trivet top' shows the load.", findings);
+    }
+
     CheckResult versions() {
         Map<String, List<String>> byVersion = found.nodes().stream()
                 .filter(found::hasAnswered)

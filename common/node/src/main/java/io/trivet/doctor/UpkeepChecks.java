@@ -97,16 +97,18 @@ record UpkeepChecks(Examination found) {
     CheckResult disks() {
         List<Finding> findings = new ArrayList<>();
         List<String> all = new ArrayList<>();
+        Map<DiskLevel, List<String>> byLevel = new TreeMap<>();
         for (String node : found.nodesWithDisk()) {
             long free = found.reading(node, InventorySource.DISK_FREE);
             long percent = 100 * free / found.reading(node, InventorySource.DISK_SIZE);
             all.add(percent + " % on " + node);
-            Optional<Finding> shortage = found.nodes().stream()
+            DiskLevel level = found.nodes().stream()
                     .filter(status -> status.node().name().equals(node))
-                    .flatMap(status -> shortage(node, status.disk()).stream())
-                    .findFirst();
-            shortage.ifPresent(findings::add);
-            if (shortage.isEmpty() && percent < LOW_DISK_PERCENT) {
+                    .map(status -> status.disk())
+                    .max(Comparator.naturalOrder())
+                    .orElse(DiskLevel.OK);
+            byLevel.computeIfAbsent(level, any -> new ArrayList<>()).add(node);
+            if (level == DiskLevel.OK && percent < LOW_DISK_PERCENT) {
                 findings.add(new Finding(
                         free < FULL_DISK_BYTES ? PROBLEM : WARNING,
                         "Only " + percent + " % of the disk of " + node + " is free (" + (free >> 20) + " MiB).",
@@ -114,16 +116,18 @@ record UpkeepChecks(Examination found) {
                         "Enlarge the disk, or delete other files. Never delete files of PostgreSQL."));
             }
         }
+        byLevel.forEach((level, nodes) -> shortage(list(nodes), level).ifPresent(findings::add));
         return all.isEmpty()
                 ? CheckResult.skipped(
                         "disks", "No worker measures its disk. Set POSTGRES_DISK or POSTGRES_DISK_SIZE." + gaps())
                 : result("disks", "Free space: " + list(all) + ".", findings);
     }
 
-    private static Optional<Finding> shortage(String node, DiskLevel level) {
-        String what = "The disk of " + node + " is " + (level == DiskLevel.LOW ? "nearly full" : level.label()) + ".";
-        String fix = "Delete keys or other files, or enlarge the disk. Small keys free space only after PURGE_AFTER."
-                + " If deletes do not help, use 'trivet refill'. See docs/how-to/free-a-full-disk.md.";
+    private static Optional<Finding> shortage(String nodes, DiskLevel level) {
+        String what = "The disk is " + (level == DiskLevel.LOW ? "nearly full" : level.label()) + " on " + nodes + ".";
+        String fix = "Find the largest folders with 'trivet usage'. Delete keys or other files, or enlarge the disk."
+                + " Small keys free space only after PURGE_AFTER. If deletes do not help, use 'trivet refill'."
+                + " See docs/how-to/free-a-full-disk.md.";
         return switch (level) {
             case OK -> Optional.empty();
             case LOW -> Optional.of(new Finding(WARNING, what, "The worker gets no further replicas.", fix));

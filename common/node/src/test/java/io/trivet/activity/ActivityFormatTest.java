@@ -14,17 +14,16 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ActivityFormatTest {
     @Test
     void theAnswerOfANodeKeepsItsBytes() throws IOException {
-        List<FinishedRequest.Key> keys = List.of(new FinishedRequest.Key("a/b", false, 0));
+        List<FinishedRequest.Key> keys = List.of(new FinishedRequest.Key(Bytes.utf8("a/b"), false, 0));
         ActivityPeriod minute = new ActivityPeriod();
-        minute.record(
-                new FinishedRequest("/v1/txn", false, false, 200, "shop", "::1", keys, 300, 4_000, Optional.empty()));
+        minute.record(new FinishedRequest(
+                "/v1/txn", false, false, 200, "shop", "::1", keys, 300, 200, 4_000, ActivityTest.NO_TIMING));
         ActivityCounts step = new ActivityCounts();
         Stream.of(Count.values())
                 .forEach(count -> step.add(count, Math.floorMod(count.name().hashCode(), 1_000)));

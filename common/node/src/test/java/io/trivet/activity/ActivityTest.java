@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 /** Records requests on two nodes, and reads the sum as a user would. */
 final class ActivityTest {
     private static final String KEY = "/v1/kv/{key}";
+    static final FinishedRequest.Timing NO_TIMING =
+            new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), 0, 0, RequestTimeline.NONE);
 
     private long now = 1_800_000_000_000L;
     private final Node w1 = new Node();
@@ -43,7 +45,7 @@ final class ActivityTest {
         }
 
         void read(String user, String key, long bytes, long micros) {
-            recorder.record(request(KEY, user, bytes, micros, new Key(key, false, 0)));
+            recorder.record(request(KEY, user, bytes, micros, new Key(Bytes.utf8(key), false, 0)));
         }
 
         void sample(int times, long delayMillis, long commitMillis) {
@@ -57,7 +59,7 @@ final class ActivityTest {
 
     private static FinishedRequest request(String route, String user, long bytes, long micros, Key... keys) {
         return new FinishedRequest(
-                route, true, false, 200, user, "10.0.0.1", List.of(keys), bytes, micros, Optional.empty());
+                route, true, false, 200, user, "10.0.0.1", List.of(keys), bytes, 0, micros, NO_TIMING);
     }
 
     private JsonObject seenBy(User reader, NodeStatus... expected) {
@@ -101,11 +103,40 @@ final class ActivityTest {
     @Test
     void aBatchChargesALargeValueToItsKey() {
         w1.recorder.record(request(
-                "/v1/batch", "shop", 100_200, 10, new Key("a:b/large", false, 100_000), new Key("a:c", false, 0)));
+                "/v1/batch",
+                "shop",
+                100_200,
+                10,
+                new Key(Bytes.utf8("a:b/large"), false, 100_000),
+                new Key(Bytes.utf8("a:c"), false, 0)));
 
         assertEquals(List.of(100_100L, 100L), column("keys", "bytes"));
         assertEquals(List.of("a:", "a:b/"), column("prefixes", "name"));
         assertEquals(List.of(2L), column("users", "requests"));
+    }
+
+    @Test
+    void aSmallWriterStaysVisibleAmongLargeReaders() {
+        List<Key> keys = List.of(new Key(Bytes.utf8("a"), false, 0), new Key(Bytes.utf8("b"), false, 0));
+        w1.recorder.record(new FinishedRequest("/v1/txn", false, false, 200, "ann", "", keys, 100, 80, 2, NO_TIMING));
+        IntStream.range(0, 3_000).forEach(i -> w1.read("bob", "key" + i / 3, 50_000, 0));
+
+        assertEquals(List.of(40L, 40L), column("keys", "written_bytes").subList(0, 2));
+        assertEquals(List.of(80L, 0L), column("users", "written_bytes"));
+    }
+
+    @Test
+    void aFloodIsReportedWithoutItsKeyUntilItEnds() {
+        IntStream.range(0, 3_000).forEach(i -> w1.read("shop", "key" + i % 10, 1, 100_000));
+        now += 10_000;
+        assertEquals(List.of(), column("findings", "kind"));
+
+        IntStream.range(0, 4_000).forEach(i -> w1.read("shop", "secret", 1, 100_000));
+        now += 10_000;
+        assertEquals(List.of("One key is flooded with requests."), column("findings", "description"));
+
+        now += 10_000;
+        assertEquals(List.of(), column("findings", "kind"));
     }
 
     @Test
@@ -128,7 +159,7 @@ final class ActivityTest {
         IntStream.range(0, 18).forEach(i -> w1.read("shop", "a", 1, 1_000));
         w2.read("shop", "a", 1, 80_000);
         w2.recorder.record(
-                new FinishedRequest(KEY, true, true, 503, "shop", "", List.of(), 0, 30_000_000, Optional.empty()));
+                new FinishedRequest(KEY, true, true, 503, "shop", "", List.of(), 0, 0, 30_000_000, NO_TIMING));
         w2.metrics.functionCounter("failovers", "", () -> 3);
         w2.sample(2, 0, 0);
         now += 10_000;
@@ -149,11 +180,12 @@ final class ActivityTest {
         timeline.measure("queue", turn.future());
         now += 7;
         turn.complete();
-        Optional<FinishedRequest.Timing> timing =
-                Optional.of(new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), 0, 0, timeline));
-        w1.recorder.record(new FinishedRequest(KEY, true, true, 304, "ann", "", List.of(), 0, 30_000_000, timing));
-        w1.recorder.record(new FinishedRequest(KEY, true, true, 200, "bob", "", List.of(), 0, 5_000, timing));
-        w1.recorder.record(new FinishedRequest("/v1/locks", false, true, 200, "eve", "", List.of(), 0, 9_000, timing));
+        FinishedRequest.Timing timing =
+                new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), 0, 0, timeline);
+        w1.recorder.record(new FinishedRequest(KEY, true, true, 304, "ann", "", List.of(), 0, 0, 30_000_000, timing));
+        w1.recorder.record(new FinishedRequest(KEY, true, true, 200, "bob", "", List.of(), 0, 0, 5_000, timing));
+        w1.recorder.record(
+                new FinishedRequest("/v1/locks", false, true, 200, "eve", "", List.of(), 0, 0, 9_000, timing));
 
         assertEquals(List.of(7_000L, 5_000L, 0L), column("users", "micros"));
     }

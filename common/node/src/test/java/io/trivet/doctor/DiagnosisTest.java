@@ -146,6 +146,7 @@ final class DiagnosisTest {
                 facts,
                 Optional.of(new JsonObject(sites)),
                 answering.stream().collect(Collectors.toMap(node -> node.name, Node::inventory)),
+                List.of(),
                 0));
     }
 

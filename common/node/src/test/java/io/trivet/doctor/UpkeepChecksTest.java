@@ -33,15 +33,19 @@ final class UpkeepChecksTest {
     private static final class Node {
         final Metrics metrics;
         final JsonObject settings;
-        final NodeStatus status;
+        final NodeStatus.Node node;
+        DiskLevel disk = DiskLevel.OK;
         String usersFile = "";
         long uptimeMillis;
 
         Node(String name) {
             metrics = new Metrics(name);
             settings = JsonObject.of("NAME", name);
-            NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), "", "", Release.OWN);
-            status = new NodeStatus(
+            node = new NodeStatus.Node(name, OptionalInt.empty(), "", "", Release.OWN);
+        }
+
+        NodeStatus status() {
+            return new NodeStatus(
                     node,
                     NodeStatus.Role.WORKER,
                     NodeHealth.UP,
@@ -49,7 +53,7 @@ final class UpkeepChecksTest {
                     NodeStatus.Stats.UNKNOWN,
                     true,
                     "",
-                    DiskLevel.OK,
+                    disk,
                     DamageReport.NONE);
         }
 
@@ -80,12 +84,13 @@ final class UpkeepChecksTest {
         NodeFacts facts = new NodeFacts(List.of(), Optional.empty(), "");
         Examination found = new Examination(
                 "w1",
-                List.of(w1.status, w2.status),
+                List.of(w1.status(), w2.status()),
                 Optional.empty(),
                 Optional.empty(),
                 new TreeMap<>(Map.of("w1", facts, "w2", facts)),
                 Optional.empty(),
                 new TreeMap<>(Map.of("w1", w1.inventory(), "w2", w2.inventory())),
+                List.of(),
                 NOW);
         CheckResult check = new Diagnosis(found)
                 .checks().stream()
@@ -153,6 +158,9 @@ final class UpkeepChecksTest {
                 "disks",
                 "PROBLEM Only 1 % of the disk of w2 is free (100 MiB).",
                 "WARNING Only 14 % of the disk of w1 is free (1400 MiB).");
+
+        List.of(w1, w2).forEach(node -> node.disk = DiskLevel.FULL);
+        assertReports("disks", "PROBLEM The disk is full on w1, w2.");
     }
 
     @Test

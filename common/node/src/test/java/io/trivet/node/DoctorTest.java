@@ -7,8 +7,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.activity.ActivityRecorder;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.routing.RequestTimeline;
 import io.trivet.doctor.Doctor;
 import io.trivet.doctor.InventorySource;
+import io.trivet.http.backend.FinishedRequest;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.telemetry.Metrics;
@@ -19,6 +22,7 @@ import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +36,7 @@ final class DoctorTest {
     private final RpcClientFixture fixture = new RpcClientFixture();
     private final List<Doctor> doctors = new ArrayList<>();
     private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final List<ActivityRecorder> recorders = new ArrayList<>();
     private int queries;
 
     DoctorTest() {
@@ -49,6 +54,7 @@ final class DoctorTest {
                     node.nodeList(), maps, fixture.availability, "w" + number, Heartbeat.Role.WORKER);
             InventorySource inventory =
                     new InventorySource(new Metrics("w" + number), List.of(), () -> "file" + index / 2);
+            recorders.add(new ActivityRecorder(new Metrics("w" + number), node.scheduler()::wallClockMillis));
             doctors.add(new Doctor(
                     endpoint,
                     node.scheduler(),
@@ -57,7 +63,7 @@ final class DoctorTest {
                     cluster,
                     address -> false,
                     inventory,
-                    new ActivityRecorder(new Metrics("w" + number), node.scheduler()::wallClockMillis)));
+                    recorders.get(index)));
             doctors.get(index).includePostgres(() -> query("server" + index / 2));
         }
     }
@@ -90,6 +96,22 @@ final class DoctorTest {
         Future<JsonObject> found = doctors.get(0).diagnose();
         fixture.network.advance(2_000);
         assertTrue(found.result().encode().contains("USERS_FILE differs: one version on w0, w1; one version on w2."));
+    }
+
+    @Test
+    void warnsOfAFloodAtAnotherNode() {
+        List<FinishedRequest.Key> keys = List.of(new FinishedRequest.Key(Bytes.utf8("hot"), false, 0));
+        FinishedRequest.Timing timing =
+                new FinishedRequest.Timing("GET", MultiMap.caseInsensitiveMultiMap(), 0, 0, RequestTimeline.NONE);
+        for (int i = 0; i < 300; i++) {
+            recorders
+                    .get(1)
+                    .record(new FinishedRequest("/kv", true, false, 200, "", "", keys, 1, 0, 1_000_000, timing));
+        }
+        fixture.network.advance(10_000);
+        Future<JsonObject> found = doctors.get(0).diagnose();
+        fixture.network.advance(2_000);
+        assertTrue(found.result().encode().contains("\"speed\",\"status\":\"warning\""));
     }
 
     @Test

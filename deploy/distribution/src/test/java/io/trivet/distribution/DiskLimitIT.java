@@ -94,7 +94,7 @@ class DiskLimitIT {
         expect(200, "PUT", api + "locks/job?lease_id=" + lease, "");
         expect(200, "PUT", consul + "session/renew/" + session, "");
         assertEquals("true", expect(200, "PUT", consul + "kv/leader?release=" + session, "me"));
-        await(() -> expect(200, "GET", api + "diagnosis", "").contains("The disk of w1 is full."));
+        await(() -> expect(200, "GET", api + "diagnosis", "").contains("The disk is full on w1."));
 
         expect(200, "DELETE", api + "kv?prefix=logs/&timeout=30s", "");
         await(() -> send("PUT", api + "kv/new", LARGE).statusCode() < 300);

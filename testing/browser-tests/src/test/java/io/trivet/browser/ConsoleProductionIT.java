@@ -108,7 +108,7 @@ final class ConsoleProductionIT {
         RequestOptions large = RequestOptions.create().setData("x".repeat(200 << 10));
         assertTrue(page.request().put(url + "/v1/kv/logs/app/1", large).ok());
         screen.showView("cluster");
-        page.selectOption("#heaviest-order", "bytes");
+        page.selectOption("#heaviest-order", "written_bytes");
         assertThat(page.locator("[data-field=keys] code").first()).hasText("logs/app/1");
         assertThat(page.locator("[data-chart=Requests] .legend")).containsText("write");
         assertThat(page.locator("[data-chart=Latency] .legend")).containsText("median");
@@ -132,15 +132,17 @@ final class ConsoleProductionIT {
                 new JsonObject(page.request().get(url + "/v1/activity").text());
         JsonObject key = JsonObject.of("name", "big", "requests", 9_000, "bytes", 1 << 30, "micros", 900_000_000);
         JsonObject disk = JsonObject.of("kind", "slow_disk", "node", "w1", "description", "A disk is slow: 1 s.");
-        activity.put("keys", JsonArray.of(key)).put("findings", JsonArray.of(disk));
+        JsonObject flood = JsonObject.of("kind", "flood");
+        activity.put("keys", JsonArray.of(key.put("written_bytes", 0))).put("findings", JsonArray.of(flood, disk));
         activity.getJsonObject("total").put("micros", 1_000_000_000);
-        activity.getJsonArray("series").forEach(step -> ((JsonObject) step).put("p99_micros", 200_000));
+        activity.getJsonArray("series").getJsonObject(0).put("failovers", 7);
         answer("/v1/activity", activity);
         answer("/v1/diagnosis", JsonObject.of("status", "ok"));
         page.reload();
         screen.awaitHeadline("Requests are slow: the key big takes 90 % of their time.");
         assertThat(page.locator("#banner[data-kind=warn]")).containsText("Also: A disk is slow.");
         assertThat(page.locator("#node-load td > .pill.warn")).hasCount(1);
+        assertThat(page.locator("#timeline")).containsText("7 partitions failed over");
 
         JsonObject expired = JsonObject.of("status", "problem", "what", "A certificate expired.", "fix", "Renew it.");
         JsonObject check = JsonObject.of("name", "certificates", "findings", JsonArray.of(expired));

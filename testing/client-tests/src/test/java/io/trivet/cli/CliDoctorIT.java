@@ -79,7 +79,7 @@ class CliDoctorIT {
         Waits.within(Duration.ofMinutes(1)).untilAsserted(() -> {
             trivet("put hot/key " + "x".repeat(10_000) + " --load-balancer --url " + cluster.url("w2"))
                     .exits(0);
-            String text = trivet("top --sort bytes --load-balancer").out();
+            String text = trivet("top --sort written --load-balancer").out();
             assertTrue(text.matches("(?s).*hot/key\n.*hot/\n.*127.0.0.1\n.*Not counted: w3 is down.*"), text);
         });
     }

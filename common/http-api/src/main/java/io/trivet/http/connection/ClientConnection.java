@@ -32,6 +32,7 @@ public final class ClientConnection {
     private final ConnectionAccount account;
     private final ConnectionBudget budget;
     private final Channel channel;
+    private final String address;
     private final RequestGate gate;
     private final ResponseQueue responses;
     private final IdleStateHandler idleTimeout;
@@ -53,6 +54,7 @@ public final class ClientConnection {
         this.account = account;
         this.budget = budget;
         this.channel = vertx.channel();
+        this.address = connection.remoteAddress().hostAddress();
         this.gate = new RequestGate(account, tlsBytes, this::count);
         this.responses = new ResponseQueue(account, settings.timeouts().bodyMillis(), this::count);
         ChannelPipeline pipeline = channel.pipeline();
@@ -68,6 +70,11 @@ public final class ClientConnection {
 
     public static ClientConnection of(HttpConnection connection) {
         return HttpServerInternals.channel(connection).attr(KEY).get();
+    }
+
+    /** Returns the client's IP address, which Vert.x would format again for each call. */
+    public String address() {
+        return address;
     }
 
     private void count() {

@@ -12,7 +12,6 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.routing.RequestTimeline;
 import io.trivet.http.backend.FinishedRequest;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -122,18 +121,17 @@ public final class Caller {
 
     /** Returns each checked key or prefix once, although it may have several kinds of checks. */
     List<FinishedRequest.Key> usedKeys() {
-        List<FinishedRequest.Key> keys = new ArrayList<>(checks.size());
-        for (KeyCheck check : checks.size() == 1 ? checks : lastCheckOfEachKey()) {
-            long bytes = largeBytes.getOrDefault(check.key, 0L);
-            keys.add(new FinishedRequest.Key(check.key.text(), check.kind == KeyCheck.Kind.LIST, bytes));
+        if (checks.size() == 1) {
+            return List.of(usedKey(checks.iterator().next()));
         }
-        return keys;
+        Map<Bytes, FinishedRequest.Key> byKey = new LinkedHashMap<>();
+        checks.forEach(check -> byKey.put(check.key, usedKey(check)));
+        return List.copyOf(byKey.values());
     }
 
-    private Collection<KeyCheck> lastCheckOfEachKey() {
-        Map<Bytes, KeyCheck> byKey = new LinkedHashMap<>();
-        checks.forEach(check -> byKey.put(check.key, check));
-        return byKey.values();
+    private FinishedRequest.Key usedKey(KeyCheck check) {
+        long bytes = largeBytes.isEmpty() ? 0 : largeBytes.getOrDefault(check.key, 0L);
+        return new FinishedRequest.Key(check.key, check.kind == KeyCheck.Kind.LIST, bytes);
     }
 
     /** A write also needs the permission to read if its response depends on a stored value. */

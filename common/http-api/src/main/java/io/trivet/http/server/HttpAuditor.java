@@ -1,9 +1,6 @@
 package io.trivet.http.server;
 
 import io.trivet.audit.AuditLog;
-import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.net.SocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,11 +17,6 @@ public final class HttpAuditor {
 
     public AuditLog log() {
         return log;
-    }
-
-    RequestAudit begin(HttpConnection connection, HttpMethod method) {
-        SocketAddress client = connection.remoteAddress();
-        return new RequestAudit(this, client == null ? "" : client.hostAddress(), method);
     }
 
     synchronized void track(RequestAudit change) {

@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +39,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private final Optional<RequestAudit> audit;
     private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
+    private RequestTimeline timeline = RequestTimeline.NONE;
     private boolean accessesKeys;
     private boolean isLongPoll;
     private int requestBytes;
@@ -60,7 +60,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         this.version = version;
         this.headers = headers;
         this.ticket = server.memory.newTicket();
-        this.audit = server.auditor.map(auditor -> auditor.begin(http, method));
+        this.audit = server.auditor.map(auditor -> new RequestAudit(auditor, connection.address(), method));
     }
 
     /** Returns the bytes of the body that this exchange holds from its start. */
@@ -144,6 +144,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         try {
             connection.trust(identified.user().name());
             caller = Optional.of(identified);
+            timeline = identified.timeline();
             audit.ifPresent(entry -> entry.setCaller(identified));
             identified.requireRole();
             next.run();
@@ -184,7 +185,6 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         if (framing.isEmpty()) {
             return Future.succeededFuture(NO_BODY);
         }
-        RequestTimeline timeline = caller.map(Caller::timeline).orElse(RequestTimeline.NONE);
         return timeline.measure("receive", readBody(framing, limit)).compose(body -> {
             requestBytes = body.bytes().length;
             ticket.resize(requestBytes);
@@ -240,19 +240,20 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         server.telemetry.recordRequest(routeLabel, method.name(), status, nanos);
         if (accessesKeys) {
             // A user must not plant names among the keys of others. Consul's sessions only check some writable prefix.
-            boolean hasOwnKeys = status != 403 && !routeLabel.contains("/session/");
+            boolean hasOwnKeys = caller.isPresent() && status != 403 && !routeLabel.contains("/session/");
+            // This runs for every request, so it avoids lambdas, which are often not inlined.
             server.telemetry.recordActivity(new FinishedRequest(
                     routeLabel,
                     method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD),
                     isLongPoll,
                     status,
-                    caller.map(known -> known.user().name()).orElse("(unauthenticated)"),
-                    http.remoteAddress() == null ? "" : http.remoteAddress().hostAddress(),
-                    caller.filter(known -> hasOwnKeys).map(Caller::usedKeys).orElse(List.of()),
+                    caller.isPresent() ? caller.get().user().name() : "(unauthenticated)",
+                    connection.address(),
+                    hasOwnKeys ? caller.get().usedKeys() : List.of(),
                     requestBytes + responseBytes,
-                    TimeUnit.NANOSECONDS.toMicros(nanos),
-                    caller.map(known -> new FinishedRequest.Timing(
-                            method.name(), headers, startNanos, readyNanos, known.timeline()))));
+                    requestBytes,
+                    nanos / 1_000,
+                    new FinishedRequest.Timing(method.name(), headers, startNanos, readyNanos, timeline)));
         }
     }
 

@@ -65,14 +65,17 @@ public final class RequestTracer implements Consumer<FinishedRequest> {
         return spans.map(sender -> vertx.executeBlocking(sender::close, false)).orElseGet(Future::succeededFuture);
     }
 
+    /** Ignores unauthenticated requests, which have no timeline. */
     @Override
     public void accept(FinishedRequest request) {
-        request.timing().ifPresent(timing -> {
+        FinishedRequest.Timing timing = request.timing();
+        boolean isSlow = request.micros() > slowMicros && !isLongOnPurpose(request);
+        if ((isSlow || spans.isPresent()) && timing.timeline() != RequestTimeline.NONE) {
             Optional<String> traceId = spans.flatMap(sender -> sender.send(request, timing));
-            if (request.micros() > slowMicros && !isLongOnPurpose(request) && mayLog(request, timing.readyNanos())) {
+            if (isSlow && mayLog(request, timing.readyNanos())) {
                 log(request, timing, traceId);
             }
-        });
+        }
     }
 
     /** Counts and deletes by prefix work for half of their timeout. */

@@ -10,7 +10,7 @@ const TABLES = { keys: "Key", prefixes: "Prefix", users: "User", addresses: "Cli
 
 export function heaviest(store, root, order) {
   const parts = Object.keys(TABLES).map((field) => h("div", { class: "figures ranking", "data-field": field, hidden: true }));
-  const empty = h("p", { class: "soft" }, "There are no requests to show.");
+  const empty = h("p", { class: "soft" }, "No client has read or written a key in the last minute, or your role may not see those requests.");
   show(root, parts, empty);
 
   function draw() {
@@ -19,11 +19,11 @@ export function heaviest(store, root, order) {
     for (const part of parts) {
       const entries = activity?.[part.dataset.field].toSorted((a, b) => b[measure] - a[measure]).slice(0, ROWS) ?? [];
       part.hidden = entries.length === 0;
-      table(part, [TABLES[part.dataset.field], "Requests", "Bytes", "Total time"], entries.map((entry) => [
-        gauge(h("code", {}, entry.name || "(none)"), entry[measure], activity.total[measure]),
-        formatNumber(entry.requests), formatBytes(entry.bytes), formatMicros(entry.micros)]));
+      table(part, [TABLES[part.dataset.field], "Requests", "Read", "Written", "Total time"], entries.map((entry) => [
+        gauge(entry.name ? h("code", {}, entry.name) : h("span", {}, "Lists of all keys"), entry[measure], activity.total[measure]),
+        formatNumber(entry.requests), formatBytes(entry.bytes - entry.written_bytes), formatBytes(entry.written_bytes), formatMicros(entry.micros)]));
     }
-    empty.hidden = parts.some((part) => !part.hidden);
+    empty.hidden = !activity || parts.some((part) => !part.hidden);
   }
 
   order.addEventListener("change", draw);

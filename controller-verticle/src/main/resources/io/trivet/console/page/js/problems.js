@@ -8,9 +8,6 @@ const AVAILABLE = "All keys are available.";
 const SLOW_P99_MICROS = 1e6;
 const SLOW_MEDIAN_MICROS = 50e3;
 const SLOWDOWN_FACTOR = 5;
-// This much time in one minute means that four requests ran at every moment.
-const FLOOD_MICROS = 4 * 60e6;
-const FLOOD_P99_MICROS = 20e3;
 const FAILING_SHARE = 0.05;
 // The live updates report the problems of these checks sooner than the diagnosis does.
 const LIVE_CHECKS = ["nodes", "databases", "controller", "partitions", "disks"];
@@ -34,10 +31,9 @@ export function problems(store) {
     !lostQuorum && failed,
     !isDemonstration(store) && diagnosed(store.get("diagnosis")?.checks ?? []),
     low && problem("warn", `The disk is nearly full on ${low}.`, findFolders),
-    activity && flood(activity),
-    activity?.findings.map(fromFinding),
+    activity?.findings.map((finding) => (isFlood(finding) && floodedKey(activity)) || fromFinding(finding)),
     live.filter((worker) => worker.impairment).map((worker) => problem("warn", `${worker.name} avoids leading, because ${worker.impairment}.`)),
-    activity && [failing(activity), !flood(activity) && slow(activity)],
+    activity && [failing(activity), !activity.findings.some(isFlood) && slow(activity)],
     !lostQuorum && !failed && moves,
   ].flat().filter(Boolean);
 }
@@ -78,9 +74,13 @@ function fromFinding({ description }) {
   return evidence ? problem("warn", `${title}.`, evidence[0].toUpperCase() + evidence.slice(1)) : problem("warn", title);
 }
 
-function flood({ series, total, keys: [key], users }) {
-  const isFlood = key?.micros > Math.max(FLOOD_MICROS, total.micros / 2) && series.at(-1).p99_micros > FLOOD_P99_MICROS;
-  return isFlood && problem("warn", `Requests are slow: the key ${key.name} takes ${formatShare(key.micros, total.micros)} of their time.`,
+function isFlood(finding) {
+  return finding.kind === "flood";
+}
+
+/** The flooded key is missing if the user may not read it. */
+function floodedKey({ total, keys: [key], users }) {
+  return key?.micros > total.micros / 2 && problem("warn", `Requests are slow: the key ${key.name} takes ${formatShare(key.micros, total.micros)} of their time.`,
     `The key had ${formatNumber(key.requests)} requests with ${formatBytes(key.bytes)} in the last minute. ${mainUser(users, total)}`);
 }
 

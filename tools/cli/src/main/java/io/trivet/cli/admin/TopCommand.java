@@ -16,19 +16,19 @@ import picocli.CommandLine.Option;
 /** Prints the cluster's activity of the last minute. */
 @Command(
         description = {"Shows the heaviest keys and users, and slow nodes.", "The figures cover the last minute."},
-        footer = {"  trivet top", "  trivet top --sort bytes", "  trivet top -o json | jq .users"})
+        footer = {"  trivet top", "  trivet top --sort written", "  trivet top -o json | jq .users"})
 public final class TopCommand extends ClientCommand {
     private static final long REFRESH_MILLIS = 2_000;
     private static final int ROWS = 5;
     private static final String CLEAR_SCREEN = "\033[H\033[J";
 
-    @Option(names = "--sort", paramLabel = "COLUMN", description = "time, requests or bytes. Default: time.")
+    @Option(names = "--sort", paramLabel = "COLUMN", description = "time, requests, bytes or written. Default: time.")
     private String sort = "time";
 
     @Override
     protected int run() {
-        if (!sort.matches("time|requests|bytes")) {
-            throw CliFailure.usage("--sort must be time, requests or bytes.");
+        if (!sort.matches("time|requests|bytes|written")) {
+            throw CliFailure.usage("--sort must be time, requests, bytes or written.");
         }
         while (streams.outputIsTerminal() && !shared.json()) {
             JsonObject activity = client.admin().activity().await();
@@ -55,18 +55,19 @@ public final class TopCommand extends ClientCommand {
     }
 
     private void printLoads(JsonObject activity, String list, String heading) {
-        String field = sort.equals("time") ? "micros" : sort;
+        String field = sort.replace("time", "micros").replace("written", "written_bytes");
         long total = Math.max(1, activity.getJsonObject("total").getLong(field));
-        AlignedTable table = new AlignedTable().row("SHARE", "REQUESTS", "BYTES", "TIME", heading);
+        AlignedTable table = new AlignedTable().row("SHARE", "REQUESTS", "READ", "WRITTEN", "TIME", heading);
         objects(activity, list)
                 .sorted(Comparator.comparingLong(load -> -load.getLong(field)))
                 .limit(ROWS)
                 .forEach(load -> table.row(
                         100 * load.getLong(field) / total + " %",
                         PrintableText.count(load.getLong("requests")),
-                        PrintableText.size(load.getLong("bytes")),
+                        PrintableText.size(load.getLong("bytes") - load.getLong("written_bytes")),
+                        PrintableText.size(load.getLong("written_bytes")),
                         String.format(Locale.ROOT, "%,.2f s", load.getLong("micros") / 1e6),
-                        load.getString("name").isEmpty() ? "(all keys)" : load.getString("name")));
+                        load.getString("name").isEmpty() ? "(lists of all keys)" : load.getString("name")));
         table.print(streams);
         streams.printUnescaped("");
     }
