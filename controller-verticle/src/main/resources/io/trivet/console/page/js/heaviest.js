@@ -6,7 +6,7 @@ import { gauge } from "./gauge.js";
 import { table } from "./status.js";
 
 const ROWS = 5;
-const TABLES = { keys: "Key", prefixes: "Prefix", users: "User", addresses: "Client address" };
+const TABLES = { keys: "Key", prefixes: "Prefix", users: "User", addresses: "Address" };
 
 export function heaviest(store, root, order) {
   const parts = Object.keys(TABLES).map((field) => h("div", { class: "figures ranking", "data-field": field, hidden: true }));
