@@ -164,10 +164,10 @@ public final class Doctor {
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();
         answers.add(siteStatus);
-        Future<ClusterActivity> lastMinute = activity();
+        var lastMinute = activity().map(ClusterActivity::slowdowns).otherwise(List.of());
         return Future.join(answers)
                 .transform(all -> lastMinute)
-                .map(load -> new Examination(
+                .map(slowdowns -> new Examination(
                         self,
                         cluster.nodes(),
                         cluster.map().map(cluster::partitionHealth),
@@ -175,7 +175,7 @@ public final class Doctor {
                         byNode,
                         Optional.ofNullable(siteStatus.result()),
                         inventories,
-                        load.slowdowns(),
+                        slowdowns,
                         scheduler.wallClockMillis() / 1_000));
     }
 

@@ -79,7 +79,8 @@ class DiskLimitIT {
 
         expect(200, "PUT", api + "history-rules?prefix=config/", "");
         expect(201, "PUT", api + "kv/config/token", "secret");
-        fill();
+        expect(204, "DELETE", api + "kv/config/token", "");
+fill();
         eraseASecret();
 
         JsonObject refusal = new JsonObject(expect(507, "PUT", api + "kv/new", "1"));
@@ -101,10 +102,10 @@ class DiskLimitIT {
     }
 
     private void eraseASecret() {
-        expect(204, "DELETE", api + "kv/config/token", "");
-        assertTrue(expect(200, "GET", api + "history/config/token", "").contains("secret"));
-        expect(204, "DELETE", api + "history/config/token", "");
-        assertFalse(expect(200, "GET", api + "history/config/token", "").contains("secret"));
+        
+        assertTrue(expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
+        expect(204, "DELETE", api + "history/config/token?timeout=30s", "");
+        assertFalse(expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
         expect(204, "DELETE", api + "history-rules?prefix=config/", "");
     }
 

@@ -141,13 +141,15 @@ class CliUndoIT {
                 The history has every change since T.
                 """, trivet("history ~/limit").out().replaceAll("\\S+Z", "T").replace(" by (anonymous)", ""));
         assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +4 +90m .*"));
+trivet("history keep ~/ --versions 5").exits(0);
+assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +5 +90m .*"));
     }
 
     @Test
     void refusesWhatItCannotDo() {
         assertSays(trivet("history other").exits(5), "trivet history keep");
         trivet("undo --prefix ~/ --to 1h").exits(5);
-        trivet("undo --prefix ~/").exits(5);
+        trivet("undo --prefix ~/").exits(2);
         trivet("history keep").exits(2);
         trivet("history erase ~/limit --versions 1").exits(2);
     }

@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import java.util.Objects;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.NotDoneException;
 import io.trivet.client.BackupDownload;
@@ -205,9 +206,9 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
-    public Future<JsonObject> keepHistory(String prefix, int versions, Duration retention) {
+    public Future<JsonObject> keepHistory(String prefix, Integer versions, Duration retention) {
         RequestUri uri = new RequestUri("/v1/history-rules").with("prefix", prefix);
-        uri.with("versions", Integer.toString(versions)).with("for", retention.toMillis() + "ms");
+        uri.with("versions", Objects.toString(versions, null)).with("for", retention == null ? null : retention.toMillis() + "ms");
         return command(new NodeRequest<>(HttpMethod.PUT, uri, Kind.SLOW, NodeResponse::json), Duration.ofSeconds(30));
     }
 

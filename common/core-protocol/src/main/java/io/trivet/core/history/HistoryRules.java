@@ -54,7 +54,7 @@ public record HistoryRules(long version, List<HistoryRule> all) {
 
     /** Adds a rule, or changes its limits. No other rule may overlap the prefix. */
     public List<HistoryRule> with(Bytes prefix, int versions, long ageMillis) {
-        HistoryRule old = covering(prefix).orElse(new HistoryRule(prefix, 0, 0, 0, 0));
+        HistoryRule old = covering(prefix).orElse(HistoryRule.DEFAULT);
         long enforcedAgeMillis = Math.min(old.enforcedAgeMillis(), ageMillis);
         List<HistoryRule> rules = new ArrayList<>(without(prefix));
         rules.add(new HistoryRule(prefix, versions, ageMillis, old.since(), enforcedAgeMillis));

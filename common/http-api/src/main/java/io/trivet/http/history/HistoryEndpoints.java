@@ -148,7 +148,7 @@ public final class HistoryEndpoints {
             }
             return time.toEpochMilli();
         } catch (DateTimeParseException notATime) {
-            String examples = "such as 10m, or a time such as 2030-01-31T12:00:00Z";
+            String examples = "such as 10m, or a time such as 2030-01-31T12:00:00Z (in a URL, write + as %2B)";
             return now - RequestFieldParser.parseDuration("to", text, 1, now, examples);
         }
     }

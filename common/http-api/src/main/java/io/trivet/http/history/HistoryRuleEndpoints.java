@@ -1,5 +1,6 @@
 package io.trivet.http.history;
 
+import java.util.Optional;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.WatermarkUpdate;
@@ -51,13 +52,13 @@ public final class HistoryRuleEndpoints {
 
     public Future<ApiResponse> keep(ApiRequest request) {
         Bytes prefix = ownPrefix(request);
-        String count = request.query().get("versions").orElse("10");
-        int versions = (int) RequestFieldParser.integer("versions", count, 1, HistoryRule.MAX_VERSIONS);
-        String age = request.query().get("for").orElse("7d");
-        long ageMillis =
-                RequestFieldParser.parseDuration("for", age, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d");
-        return requireNotShared(prefix, ProblemType.COMMAND_REFUSED)
-                .compose(own -> change(request, prefix, rules -> rules.with(prefix, versions, ageMillis)))
+        Optional<Integer> versions = request.query().get("versions").map(text -> (int) RequestFieldParser.integer("versions", text, 1, HistoryRule.MAX_VERSIONS));
+Optional<Long> ageMillis = request.query().get("for").map(text -> RequestFieldParser.parseDuration("for", text, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d"));
+return requireNotShared(prefix, ProblemType.COMMAND_REFUSED)
+                .compose(own -> change(request, prefix, rules -> {
+HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
+return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
+}))
                 .map(rules -> rules.covering(prefix).orElseThrow())
                 .map(rule -> ApiResponse.json(200, HistoryJson.ofRule(rule, scheduler.wallClockMillis())));
     }
@@ -89,7 +90,7 @@ public final class HistoryRuleEndpoints {
                     stored.rules().overlapping(prefix).map(HistoryRule::prefix).orElse(prefix);
             List<HistoryRule> rules = change.apply(stored.rules());
             if (!other.equals(prefix)) {
-                throw refusal("This prefix overlaps the history rule for '" + other + "'", "Change or stop that rule.");
+                throw refusal("This prefix overlaps the history rule for '" + other + "'", "To change or stop that rule, give exactly its prefix.");
             } else if (rules.size() > HistoryRules.MAX_RULES) {
                 throw refusal("A cluster has at most " + HistoryRules.MAX_RULES + " history rules", "Stop another.");
             }

@@ -140,7 +140,7 @@ function openKey(store, key, root, onChange) {
   }
 
   async function deleteKey() {
-    const consequence = historyView.keepsPresentValue() ? "Its value stays readable in its history." : "You cannot undo this.";
+    const consequence = historyView.keepsPresentValue() ? "Its value stays readable in its history, unless the disks are exhausted." : "You cannot undo this.";
     if (await confirmAction("Delete", `the key ${key}`, consequence)) {
       await change("Deleting …", () => remove(path), () => "Deleted.");
     }

@@ -41,7 +41,8 @@ export function keyHistory(key, root, onRestore) {
 
   function item(version, newer, previous) {
     const changes = lineDifference(linesOf(previous), linesOf(version));
-    const canRestore = onRestore !== undefined && newer.length > 0 && version.value !== undefined;
+    const hasExpired = Date.parse(version.expires_at) <= Date.now();
+    const canRestore = onRestore !== undefined && newer.length > 0 && !hasExpired && version.value !== undefined;
     return h("div", { class: "history-version" },
       h("div", { class: "history-head" },
         h("time", { class: "soft" }, formatTime(version.time)),

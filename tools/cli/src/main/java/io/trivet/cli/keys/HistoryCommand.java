@@ -31,7 +31,7 @@ public final class HistoryCommand extends ClientCommand {
 
     private static final List<String> ACTIONS = List.of("show", "keep", "rules", "stop", "erase");
 
-    @Parameters(arity = "1..2", paramLabel = "KEY", completionCandidates = Actions.class, description = "Or a prefix.")
+    @Parameters(arity = "1..2", paramLabel = "KEY", completionCandidates = Actions.class, description = "For keep and stop: a prefix.")
     private List<String> words;
 
     @Option(names = "--versions", paramLabel = "N", description = "With keep: 1 to 100 earlier versions. Default: 10.")
@@ -55,7 +55,7 @@ public final class HistoryCommand extends ClientCommand {
         String action = ACTIONS.contains(words.get(0)) ? words.remove(0) : "show";
         boolean strayLimit = !action.equals("keep") && (count != null || retention != null);
         if (words.size() != (action.equals("rules") ? 0 : 1) || strayLimit || prefix && action.equals("show")) {
-            throw CliFailure.usage("The arguments do not fit 'history " + action + "'. See 'trivet history --help'.");
+            throw CliFailure.usage("The arguments do not fit any form of this command. See 'trivet history --help'.");
         }
         return switch (action) {
             case "keep" -> keep(words.get(0));
@@ -67,9 +67,8 @@ public final class HistoryCommand extends ClientCommand {
     }
 
     private int keep(String keys) {
-        Duration time = retention == null ? Duration.ofDays(7) : retention;
-        var rule = client.admin().keepHistory(keys, count == null ? 10 : count, time);
-        return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
+        var rule = client.admin().keepHistory(keys, count, retention);
+return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
     }
 
     private int stop(String keys) {
@@ -78,8 +77,9 @@ public final class HistoryCommand extends ClientCommand {
     }
 
     private int erase(String key) {
-        client.admin().eraseHistory(key, prefix).await();
-        return done(JsonObject.of("erased", key), "Erased. Backups and PostgreSQL's files may still have copies.");
+        UndoCommand.warnOfMissingPrefix(streams, key, prefix);
+client.admin().eraseHistory(key, prefix).await();
+        return done(JsonObject.of("erased", key), (prefix ? "The keys in '" + key + "' have" : "The key '" + key + "' has") + " no earlier version now. Present values stay, and backups or the WAL may have copies.");
     }
 
     private int listRules() {
@@ -110,7 +110,10 @@ public final class HistoryCommand extends ClientCommand {
             streams.printFields(version.time() + "  " + version.change() + author);
             printDifference(i + 1 < versions.size() ? linesOf(versions.get(i + 1)) : List.of(), linesOf(version));
         }
-        String dropped = history.truncated() ? " Older versions were dropped or erased." : "";
+        if (versions.isEmpty()) {
+streams.printFields("The key does not exist, and has no versions.");
+}
+String dropped = history.truncated() ? " Older versions were dropped or erased." : "";
         streams.printFields("The history has every change since " + history.completeSince() + "." + dropped);
         return 0;
     }

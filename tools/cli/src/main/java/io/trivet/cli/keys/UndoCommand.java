@@ -1,5 +1,6 @@
 package io.trivet.cli.keys;
 
+import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
@@ -35,19 +36,29 @@ public final class UndoCommand extends KeyCommands.OnKey {
 
     @Override
     protected int run() {
-        UndoPlan plan = client.planUndo(key, prefix, to).await();
+        if (prefix && to == null) {
+throw CliFailure.usage("--prefix needs a time, such as --to 10m. Nothing was changed.");
+}
+warnOfMissingPrefix(streams, key, prefix);
+UndoPlan plan = client.planUndo(key, prefix, to).await();
         print(plan);
         plan.warnings().forEach(warning -> streams.tell("Warning: " + PrintableText.line(warning)));
         if (!skipUnknown && !plan.unknown().isEmpty()) {
             plan.unknown().forEach(step -> streams.tell("Earlier state unknown: " + PrintableText.line(step.key())));
-            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To undo the rest, add --skip-unknown.");
+            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. " + (prefix ? "To undo the rest, add --skip-unknown." : "Restore a backup."));
         }
         List<String> left = apply(plan.onlyWrites());
         left.forEach(changed -> streams.tell("Changed after the plan, so not undone: " + PrintableText.line(changed)));
         return left.isEmpty() ? 0 : CliFailure.CONDITION_FAILED;
     }
 
-    private void print(UndoPlan plan) {
+    static void warnOfMissingPrefix(StandardStreams streams, String key, boolean prefix) {
+if (key.endsWith("/") && !prefix) {
+streams.tell("Warning: this covers only one key. For all keys in the folder, add --prefix.");
+}
+}
+
+private void print(UndoPlan plan) {
         AlignedTable table = new AlignedTable().row("ACTION", "KEY", "LAST CHANGE", "BY");
         JsonArray steps = new JsonArray();
         for (UndoPlan.Step step : plan.steps()) {
@@ -67,7 +78,7 @@ public final class UndoCommand extends KeyCommands.OnKey {
     private List<String> apply(UndoPlan plan) {
         int count = plan.steps().size();
         String manner = plan.atomic() ? "in one transaction" : "in batches. This undo is too large to be atomic";
-        streams.tell(count == 0 ? "There is nothing to undo." : "Keys to change: " + count + ", " + manner + ".");
+        streams.tell(count == 0 ? "There is nothing to undo. For a change that the history lacks, restore a backup." : "Keys to change: " + count + ", " + manner + ".");
         String advice =
                 plan.to().map(time -> "To repeat this undo, use: --to " + time).orElse("");
         plan.to().ifPresent(time -> streams.tell(advice));
