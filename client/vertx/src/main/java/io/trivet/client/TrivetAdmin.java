@@ -136,9 +136,9 @@ public interface TrivetAdmin {
     Future<JsonObject> historyRules();
 
     /**
- * Keeps the earlier versions of all keys with the prefix, and returns the rule. This call may take 30 s. A limit
- * that is null stays as it is. A new rule then keeps 10 versions for 7 days.
- */
+     * Keeps the earlier versions of all keys with the prefix, and returns the rule. This call may take 30 s. A limit
+     * that is null stays as it is. A new rule then keeps 10 versions for 7 days.
+     */
     Future<JsonObject> keepHistory(String prefix, @Nullable Integer versions, @Nullable Duration retention);
 
     /** Removes the rule for a prefix, so that its histories become unreadable. This call may take 30 s. */

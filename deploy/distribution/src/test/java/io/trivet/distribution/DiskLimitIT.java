@@ -80,7 +80,7 @@ class DiskLimitIT {
         expect(200, "PUT", api + "history-rules?prefix=config/", "");
         expect(201, "PUT", api + "kv/config/token", "secret");
         expect(204, "DELETE", api + "kv/config/token", "");
-fill();
+        fill();
         eraseASecret();
 
         JsonObject refusal = new JsonObject(expect(507, "PUT", api + "kv/new", "1"));
@@ -102,10 +102,12 @@ fill();
     }
 
     private void eraseASecret() {
-        
-        assertTrue(expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
+
+        assertTrue(
+                expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
         expect(204, "DELETE", api + "history/config/token?timeout=30s", "");
-        assertFalse(expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
+        assertFalse(
+                expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
         expect(204, "DELETE", api + "history-rules?prefix=config/", "");
     }
 

@@ -141,8 +141,8 @@ class CliUndoIT {
                 The history has every change since T.
                 """, trivet("history ~/limit").out().replaceAll("\\S+Z", "T").replace(" by (anonymous)", ""));
         assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +4 +90m .*"));
-trivet("history keep ~/ --versions 5").exits(0);
-assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +5 +90m .*"));
+        trivet("history keep ~/ --versions 5").exits(0);
+        assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +5 +90m .*"));
     }
 
     @Test

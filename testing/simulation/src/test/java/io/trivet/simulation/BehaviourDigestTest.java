@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("cc8df4cf3574e7ef", digest("--seeds", "100"));
+        assertEquals("4fce797a4b524264", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("37677c9a4f3c5de7", digest("--seeds", "30", "--watch"));
+        assertEquals("8e94edc0a2d89a11", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("e77df8f0603103ce", digest("--seeds", "15", "--transactions"));
+        assertEquals("945d915f812b3b8c", digest("--seeds", "15", "--transactions"));
     }
 }

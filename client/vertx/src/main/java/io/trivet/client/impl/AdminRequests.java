@@ -1,8 +1,7 @@
 package io.trivet.client.impl;
 
-import java.util.Objects;
-import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
 import io.trivet.client.BackupDownload;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.impl.call.CallDispatcher;
@@ -20,6 +19,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Implements {@link TrivetAdmin}. */
 final class AdminRequests implements TrivetAdmin {
@@ -208,7 +208,8 @@ final class AdminRequests implements TrivetAdmin {
     @Override
     public Future<JsonObject> keepHistory(String prefix, Integer versions, Duration retention) {
         RequestUri uri = new RequestUri("/v1/history-rules").with("prefix", prefix);
-        uri.with("versions", Objects.toString(versions, null)).with("for", retention == null ? null : retention.toMillis() + "ms");
+        uri.with("versions", Objects.toString(versions, null))
+                .with("for", retention == null ? null : retention.toMillis() + "ms");
         return command(new NodeRequest<>(HttpMethod.PUT, uri, Kind.SLOW, NodeResponse::json), Duration.ofSeconds(30));
     }
 
@@ -231,9 +232,17 @@ final class AdminRequests implements TrivetAdmin {
             JsonArray keys = page.getJsonArray("deleted", new JsonArray());
             page.getJsonArray("keys").forEach(entry -> keys.add(((JsonObject) entry).getString("key")));
             var erasures = keys.stream().map(each -> eraseHistory((String) each, false));
-            return Future.join(erasures.toList()).recover(cause -> Future.failedFuture(
-cause instanceof NotDoneException refused && !refused.type().endsWith("not-allowed")
-? new OutcomeUnknownException(refused.type(), "Some histories may be erased, so repeat the call. One key failed with: " + refused.getMessage(), refused.problem(), null) : cause));
+            return Future.join(erasures.toList())
+                    .recover(cause -> Future.failedFuture(
+                            cause instanceof NotDoneException refused
+                                            && !refused.type().endsWith("not-allowed")
+                                    ? new OutcomeUnknownException(
+                                            refused.type(),
+                                            "Some histories may be erased, so repeat the call. One key failed with: "
+                                                    + refused.getMessage(),
+                                            refused.problem(),
+                                            null)
+                                    : cause));
         });
     }
 

@@ -96,16 +96,16 @@ public record Operation(
             }
 
             /** Accepts only ASCII digits and a sign, although {@link Long#parseLong} knows other digits too. */
-    public static long parseDecimal(Bytes bytes) {
-        for (byte each : bytes.array()) {
-            if (each < '0' && each != '-' && each != '+' || each > '9') {
-                throw new NumberFormatException("not a decimal number");
+            public static long parseDecimal(Bytes bytes) {
+                for (byte each : bytes.array()) {
+                    if (each < '0' && each != '-' && each != '+' || each > '9') {
+                        throw new NumberFormatException("not a decimal number");
+                    }
+                }
+                return Long.parseLong(bytes.text());
             }
-        }
-        return Long.parseLong(bytes.text());
-    }
 
-    public boolean hasMin() {
+            public boolean hasMin() {
                 return min != NO_MIN;
             }
         }

@@ -1,7 +1,7 @@
 package io.trivet.core.history;
 
-import java.time.Duration;
 import io.trivet.core.data.Bytes;
+import java.time.Duration;
 
 /**
  * Makes the keys of a prefix keep their earlier versions.
@@ -13,7 +13,8 @@ import io.trivet.core.data.Bytes;
  */
 public record HistoryRule(Bytes prefix, int versions, long ageMillis, long since, long enforcedAgeMillis) {
     public static final int MAX_VERSIONS = 100;
-public static final HistoryRule DEFAULT = new HistoryRule(Bytes.EMPTY, 10, Duration.ofDays(7).toMillis(), 0, 0);
+    public static final HistoryRule DEFAULT =
+            new HistoryRule(Bytes.EMPTY, 10, Duration.ofDays(7).toMillis(), 0, 0);
 
     /** Returns the earliest time for an undo. A key without a history has not changed since then. */
     public long earliest(long wallClockMillis) {

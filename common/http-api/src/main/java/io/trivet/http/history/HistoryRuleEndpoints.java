@@ -1,6 +1,5 @@
 package io.trivet.http.history;
 
-import java.util.Optional;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.WatermarkUpdate;
@@ -23,6 +22,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -52,13 +52,17 @@ public final class HistoryRuleEndpoints {
 
     public Future<ApiResponse> keep(ApiRequest request) {
         Bytes prefix = ownPrefix(request);
-        Optional<Integer> versions = request.query().get("versions").map(text -> (int) RequestFieldParser.integer("versions", text, 1, HistoryRule.MAX_VERSIONS));
-Optional<Long> ageMillis = request.query().get("for").map(text -> RequestFieldParser.parseDuration("for", text, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d"));
-return requireNotShared(prefix, ProblemType.COMMAND_REFUSED)
+        Optional<Integer> versions = request.query().get("versions").map(text ->
+                (int) RequestFieldParser.integer("versions", text, 1, HistoryRule.MAX_VERSIONS));
+        Optional<Long> ageMillis = request.query()
+                .get("for")
+                .map(text -> RequestFieldParser.parseDuration(
+                        "for", text, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d"));
+        return requireNotShared(prefix, ProblemType.COMMAND_REFUSED)
                 .compose(own -> change(request, prefix, rules -> {
-HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
-return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
-}))
+                    HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
+                    return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
+                }))
                 .map(rules -> rules.covering(prefix).orElseThrow())
                 .map(rule -> ApiResponse.json(200, HistoryJson.ofRule(rule, scheduler.wallClockMillis())));
     }
@@ -90,7 +94,9 @@ return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.
                     stored.rules().overlapping(prefix).map(HistoryRule::prefix).orElse(prefix);
             List<HistoryRule> rules = change.apply(stored.rules());
             if (!other.equals(prefix)) {
-                throw refusal("This prefix overlaps the history rule for '" + other + "'", "To change or stop that rule, give exactly its prefix.");
+                throw refusal(
+                        "This prefix overlaps the history rule for '" + other + "'",
+                        "To change or stop that rule, give exactly its prefix.");
             } else if (rules.size() > HistoryRules.MAX_RULES) {
                 throw refusal("A cluster has at most " + HistoryRules.MAX_RULES + " history rules", "Stop another.");
             }

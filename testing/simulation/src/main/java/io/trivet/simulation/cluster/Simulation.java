@@ -68,7 +68,7 @@ public final class Simulation {
         undo.ifPresent(UndoWorkload::start);
         if (seed % SEEDS_PER_RUN_WITH_FULL_DISKS == 0 && profile.hasFaults()) {
             cluster.versions().expectExhaustedDisks();
-cluster.diskLevels().changeUntilHealed(cluster, random.fork());
+            cluster.diskLevels().changeUntilHealed(cluster, random.fork());
         }
         // Like a list, a watch may be wrong until the damage is found.
         if (Math.floorMod(seed, SEEDS_PER_DAMAGED_RUN) == 1

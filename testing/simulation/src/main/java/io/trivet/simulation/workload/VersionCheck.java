@@ -38,13 +38,13 @@ public final class VersionCheck {
     private final Map<Integer, Call> calls = new HashMap<>();
     private final Map<Bytes, TreeMap<Long, Write>> writesByFencingNumber = new HashMap<>();
     private Optional<HistoryRule> enforced = Optional.empty();
-private boolean exhaustedDisks;
+    private boolean exhaustedDisks;
 
     public void expectExhaustedDisks() {
-exhaustedDisks = true;
-}
+        exhaustedDisks = true;
+    }
 
-public void onEnforced(HistoryRule rule) {
+    public void onEnforced(HistoryRule rule) {
         enforced = Optional.of(rule);
     }
 
@@ -116,10 +116,11 @@ public void onEnforced(HistoryRule rule) {
         boolean startsAtFirstChange = entries.get(0).kind() == HistoryEntry.Kind.EARLIER;
         return enforced.filter(rule -> rule.ageMillis() == ENDLESS_MILLIS).flatMap(rule -> {
             if (!startsAtFirstChange) {
-// Exhausted disks still take deletes, expiries and earlier intents, but these keep no earlier version.
-HistoryEntry oldest = entries.get(0);
-boolean mayBeShort = exhaustedDisks && (!oldest.state().isPresent() || oldest.author().equals(Author.UNKNOWN));
-int surplus = entries.size() - 1 - rule.versions();
+                // Exhausted disks still take deletes, expiries and earlier intents, but these keep no earlier version.
+                HistoryEntry oldest = entries.get(0);
+                boolean mayBeShort = exhaustedDisks
+                        && (!oldest.state().isPresent() || oldest.author().equals(Author.UNKNOWN));
+                int surplus = entries.size() - 1 - rule.versions();
                 return Optional.of("has a wrong length").filter(text -> surplus > 0 || surplus < 0 && !mayBeShort);
             }
             return missing.stream()

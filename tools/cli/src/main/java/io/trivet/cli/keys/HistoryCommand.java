@@ -31,7 +31,11 @@ public final class HistoryCommand extends ClientCommand {
 
     private static final List<String> ACTIONS = List.of("show", "keep", "rules", "stop", "erase");
 
-    @Parameters(arity = "1..2", paramLabel = "KEY", completionCandidates = Actions.class, description = "For keep and stop: a prefix.")
+    @Parameters(
+            arity = "1..2",
+            paramLabel = "KEY",
+            completionCandidates = Actions.class,
+            description = "For keep and stop: a prefix.")
     private List<String> words;
 
     @Option(names = "--versions", paramLabel = "N", description = "With keep: 1 to 100 earlier versions. Default: 10.")
@@ -68,7 +72,7 @@ public final class HistoryCommand extends ClientCommand {
 
     private int keep(String keys) {
         var rule = client.admin().keepHistory(keys, count, retention);
-return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
+        return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
     }
 
     private int stop(String keys) {
@@ -78,8 +82,11 @@ return done(rule.await(), "The keys in '" + keys + "' now have a history, so del
 
     private int erase(String key) {
         UndoCommand.warnOfMissingPrefix(streams, key, prefix);
-client.admin().eraseHistory(key, prefix).await();
-        return done(JsonObject.of("erased", key), (prefix ? "The keys in '" + key + "' have" : "The key '" + key + "' has") + " no earlier version now. Present values stay, and backups or the WAL may have copies.");
+        client.admin().eraseHistory(key, prefix).await();
+        return done(
+                JsonObject.of("erased", key),
+                (prefix ? "The keys in '" + key + "' have" : "The key '" + key + "' has")
+                        + " no earlier version now. Present values stay, and backups or the WAL may have copies.");
     }
 
     private int listRules() {
@@ -111,9 +118,9 @@ client.admin().eraseHistory(key, prefix).await();
             printDifference(i + 1 < versions.size() ? linesOf(versions.get(i + 1)) : List.of(), linesOf(version));
         }
         if (versions.isEmpty()) {
-streams.printFields("The key does not exist, and has no versions.");
-}
-String dropped = history.truncated() ? " Older versions were dropped or erased." : "";
+            streams.printFields("The key does not exist, and has no versions.");
+        }
+        String dropped = history.truncated() ? " Older versions were dropped or erased." : "";
         streams.printFields("The history has every change since " + history.completeSince() + "." + dropped);
         return 0;
     }

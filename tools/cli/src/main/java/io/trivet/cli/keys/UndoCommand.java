@@ -1,12 +1,12 @@
 package io.trivet.cli.keys;
 
-import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.PrintableText;
+import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -37,15 +37,17 @@ public final class UndoCommand extends KeyCommands.OnKey {
     @Override
     protected int run() {
         if (prefix && to == null) {
-throw CliFailure.usage("--prefix needs a time, such as --to 10m. Nothing was changed.");
-}
-warnOfMissingPrefix(streams, key, prefix);
-UndoPlan plan = client.planUndo(key, prefix, to).await();
+            throw CliFailure.usage("--prefix needs a time, such as --to 10m. Nothing was changed.");
+        }
+        warnOfMissingPrefix(streams, key, prefix);
+        UndoPlan plan = client.planUndo(key, prefix, to).await();
         print(plan);
         plan.warnings().forEach(warning -> streams.tell("Warning: " + PrintableText.line(warning)));
         if (!skipUnknown && !plan.unknown().isEmpty()) {
             plan.unknown().forEach(step -> streams.tell("Earlier state unknown: " + PrintableText.line(step.key())));
-            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. " + (prefix ? "To undo the rest, add --skip-unknown." : "Restore a backup."));
+            throw new CliFailure(
+                    CliFailure.NOT_DONE,
+                    "Nothing was changed. " + (prefix ? "To undo the rest, add --skip-unknown." : "Restore a backup."));
         }
         List<String> left = apply(plan.onlyWrites());
         left.forEach(changed -> streams.tell("Changed after the plan, so not undone: " + PrintableText.line(changed)));
@@ -53,12 +55,12 @@ UndoPlan plan = client.planUndo(key, prefix, to).await();
     }
 
     static void warnOfMissingPrefix(StandardStreams streams, String key, boolean prefix) {
-if (key.endsWith("/") && !prefix) {
-streams.tell("Warning: this covers only one key. For all keys in the folder, add --prefix.");
-}
-}
+        if (key.endsWith("/") && !prefix) {
+            streams.tell("Warning: this covers only one key. For all keys in the folder, add --prefix.");
+        }
+    }
 
-private void print(UndoPlan plan) {
+    private void print(UndoPlan plan) {
         AlignedTable table = new AlignedTable().row("ACTION", "KEY", "LAST CHANGE", "BY");
         JsonArray steps = new JsonArray();
         for (UndoPlan.Step step : plan.steps()) {
@@ -78,7 +80,10 @@ private void print(UndoPlan plan) {
     private List<String> apply(UndoPlan plan) {
         int count = plan.steps().size();
         String manner = plan.atomic() ? "in one transaction" : "in batches. This undo is too large to be atomic";
-        streams.tell(count == 0 ? "There is nothing to undo. For a change that the history lacks, restore a backup." : "Keys to change: " + count + ", " + manner + ".");
+        streams.tell(
+                count == 0
+                        ? "There is nothing to undo. For a change that the history lacks, restore a backup."
+                        : "Keys to change: " + count + ", " + manner + ".");
         String advice =
                 plan.to().map(time -> "To repeat this undo, use: --to " + time).orElse("");
         plan.to().ifPresent(time -> streams.tell(advice));

@@ -146,15 +146,15 @@ public final class WriteBatchApplier {
     }
 
     /** Operators erase whole prefixes on full disks, so a key without a history is not written again. */
-private OperationOutcome erase(Operation operation, boolean mayBeDuplicate) {
-if (state.history().isEmpty() && !mayBeDuplicate) {
-return new OperationOutcome.Done(reply(Kind.TOUCHED, 0));
-}
-changeHistory(VersionList::erased);
-return record(operation, reply(Kind.TOUCHED, 0));
-}
+    private OperationOutcome erase(Operation operation, boolean mayBeDuplicate) {
+        if (state.history().isEmpty() && !mayBeDuplicate) {
+            return new OperationOutcome.Done(reply(Kind.TOUCHED, 0));
+        }
+        changeHistory(VersionList::erased);
+        return record(operation, reply(Kind.TOUCHED, 0));
+    }
 
-/** Repeating a merge changes nothing, so the row need not remember it. */
+    /** Repeating a merge changes nothing, so the row need not remember it. */
     private OperationOutcome merge(Operation.Action.Merge merge) {
         Optional<SharedRow> theirs = shared.flatMap(key -> key.admit(merge));
         if (theirs.isPresent() && !shared.get().hasRoom(state, theirs.get())) {
@@ -261,8 +261,6 @@ return record(operation, reply(Kind.TOUCHED, 0));
         return record(
                 operation, new WriteReply(written.kind(), written.etag(), written.version(), permit, fencingNumber));
     }
-
-    
 
     private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, Kind kind) {
         return decline(operation, mayBeDuplicate, reply(kind, 0));
