@@ -46,8 +46,14 @@ function rewriteLinks(markdown) {
 const searchOptions = {
   // Each word also matches as a prefix, so "a" would find nearly every section.
   processTerm: (term) => (/^(an?|and|at|do|how|i|in|is|my|of|on|the|to)$/i.test(term) ? null : term.toLowerCase()),
+  // A similar number is another status or port, so 507 must not find 503.
+  fuzzy: (term) => (/\d/.test(term) ? false : 0.2),
   // Most readers use Trivet and do not change it.
-  boostDocument: (id) => (/\/internals\/|\/explanation\/(protocol|damage)/.test(id) ? 0.3 : 1),
+  boostDocument: (id) => {
+    // The table of all packages matches nearly every topic. A boost of 0 hides it.
+    if (/\/architecture.*#packages$/.test(id)) return 0;
+    return /\/internals\/|\/explanation\/(protocol|damage)/.test(id) ? 0.3 : 1;
+  },
 };
 
 export default defineConfig({
