@@ -75,6 +75,14 @@ final class RoutePermissionsTest {
             READ POST /v1/txn {"conditions":[{"lock":"job","prefix":"{key}/","lease":"{lease}"}]}
             WRITE POST /v1/txn {"operations":[{"op":"delete","key":"own-b"},{"op":"delete","key":"{key}"}]}
             READ_WRITE POST /v1/txn {"operations":[{"op":"increment","key":"{key}"}]}
+            READ GET /v1/history/{key}
+            READ GET /v1/undo?key={key}
+            READ GET /v1/undo?prefix={key}&to=1ms
+            READ_WRITE POST /v1/batch {"operations":[{"op":"revert","key":"{key}","from":1,"to":0}]}
+            ADMIN_OF_KEY DELETE /v1/history/{key}
+            ADMIN_OF_KEY PUT /v1/history-rules?prefix={key}
+            ADMIN_OF_KEY DELETE /v1/history-rules?prefix={key}
+            ADMIN GET /v1/history-rules
             READ GET /v1/watch?prefix={key}
             READ_ALL GET /v1/watch
             READ GET /kv/{key}
@@ -119,7 +127,7 @@ final class RoutePermissionsTest {
             ADMIN POST /v1/scrub
             ADMIN POST /v1/scrub/resolve
             MONITOR GET /v1/sites
-            SHARE PUT /v1/sites/plan?site=a {"sites":{"a":["http://a"]},"prefixes":{"{key}-shared":{}}}
+            ADMIN_OF_KEY PUT /v1/sites/plan?site=a {"sites":{"a":["http://a"]},"prefixes":{"{sibling}":{}}}
             ADMIN DELETE /v1/sites/plan
             LINK GET /v1/sites/offer?format=1
             LINK POST /v1/sites/pull
@@ -143,7 +151,7 @@ final class RoutePermissionsTest {
         ADMIN("limited operator", "limited operator"),
         READ("client reader viewer auditor limited operator backup", "auditor operator backup"),
         USERS("operator", "operator"),
-        SHARE("limited operator", "operator"),
+        ADMIN_OF_KEY("limited operator", "operator"),
         LINK("limited operator site", "limited operator site"),
         READ_ALL("auditor operator backup", "auditor operator backup"),
         BACKUP("limited operator backup", "operator backup"),
@@ -164,8 +172,10 @@ final class RoutePermissionsTest {
                     .replace("{id}", "w4")
                     .replace("{name}", "job")
                     .replace("{lease}", LEASE);
-            byte[] content =
-                    body.replace("{key}", key).replace("{lease}", LEASE).getBytes(StandardCharsets.UTF_8);
+            byte[] content = body.replace("{key}", key)
+                    .replace("{sibling}", key.replace("-a", "-z"))
+                    .replace("{lease}", LEASE)
+                    .getBytes(StandardCharsets.UTF_8);
             try (RawHttpClient client = SERVER.connect()) {
                 client.send(HttpTestServer.request(method, path, content, headers));
                 return method.equals("HEAD") || path.matches("/v1/(watch|backup)([?].*)?")
@@ -193,6 +203,7 @@ final class RoutePermissionsTest {
         AUTHENTICATOR.useCluster(StoredUsers.NONE);
         for (String key : List.of("own-a", "other-a")) {
             SERVER.put("/v1/kv/" + key, VALUE, as(OPERATOR)).is(201);
+            SERVER.put("/v1/history-rules?prefix=" + key, "", as(OPERATOR)).is(200);
             SERVER.post(
                             "/v1/locks/job?permits=2&lease=1h&prefix=" + key + "/",
                             as(OPERATOR),

@@ -262,7 +262,7 @@ class TransactionEndpointTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'op':'delete','key':'n'}                | may write the key 'n' only once
             {'op':'get','key':'a'}                   | may get the key 'a' only once
-            {'op':'touch','key':'b','ttl':'1h'}      | get, put, delete or increment
+            {'op':'touch','key':'b','ttl':'1h'}      | get, put, delete, increment or revert
             {'op':'delete','key':'b','if_match':'*'} | Unknown field 'if_match'
             {'op':'delete','key':'b','version':1}    | Unknown field 'version'
             {'op':'put','key':'b'}                   | needs a 'value'
