@@ -481,12 +481,12 @@ paths:
       parameters:
         - name: versions
           in: query
-          description: The most earlier versions of each key
-          schema: { type: integer, minimum: 1, maximum: 100, default: 10 }
+          description: The most earlier versions of each key. A new rule has 10.
+          schema: { type: integer, minimum: 1, maximum: 100 }
         - name: for
           in: query
-          description: How long a version is kept after it was replaced, from 1m to 365d
-          schema: { type: string, default: 7d }
+          description: How long a version is kept after it was replaced, from 1m to 365d. A new rule has 7d.
+          schema: { type: string }
         - $ref: '#/components/parameters/HistoryPrefix'
         - $ref: '#/components/parameters/Timeout'
       responses:
