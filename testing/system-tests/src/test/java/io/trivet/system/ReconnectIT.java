@@ -64,7 +64,7 @@ class ReconnectIT {
         client.watch("round").await().handler(event -> watched.add(event.key()));
         awaitServed("No fault", all);
 
-        cutAll(all);
+        LoopbackCut.during(all, () -> TimedWait.sleep(OUTAGE));
         awaitServed("All links were down", all);
 
         cluster.pause(List.of(last.name()));
@@ -82,14 +82,6 @@ class ReconnectIT {
         client.close().await();
         cluster.run("start", first.name());
         fixture.log("No key was lost: read %s.", fixture.bulkKeys().read());
-    }
-
-    private static void cutAll(List<NodeUnderTest> nodes) {
-        if (nodes.isEmpty()) {
-            TimedWait.sleep(OUTAGE);
-        } else {
-            LoopbackCut.during(nodes.get(0), () -> cutAll(nodes.subList(1, nodes.size())));
-        }
     }
 
     private void awaitServed(String situation, List<NodeUnderTest> nodes) {

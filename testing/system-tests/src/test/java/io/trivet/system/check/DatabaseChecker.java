@@ -129,6 +129,15 @@ public final class DatabaseChecker {
         Files.write(file, lines);
     }
 
+    public RowSet<Row> query(String worker, String sql) {
+        return Waits.await(
+                sql,
+                TIMEOUT,
+                withConnection(
+                        cluster.postgresOf(worker),
+                        connection -> connection.query(sql).execute()));
+    }
+
     private interface Reader {
         void read(String worker, Row row);
     }
@@ -145,13 +154,7 @@ public final class DatabaseChecker {
 
     /** Removes every twentieth row behind the back of a worker, as a page of zeros does. */
     public void loseRows(String worker) {
-        String delete = "delete from rows where partition >= 0 and digest % 20 = 0";
-        Waits.await(
-                "losing rows",
-                TIMEOUT,
-                withConnection(
-                        cluster.postgresOf(worker),
-                        connection -> connection.query(delete).execute()));
+        query(worker, "delete from rows where partition >= 0 and digest % 20 = 0");
     }
 
     private void queryAll(String query, Tuple parameters, Reader reader) {

@@ -37,6 +37,14 @@ public final class LoopbackCut {
         drop(node, "", steps);
     }
 
+    public static void during(List<NodeUnderTest> nodes, Runnable steps) {
+        if (nodes.isEmpty()) {
+            steps.run();
+        } else {
+            during(nodes.get(0), () -> during(nodes.subList(1, nodes.size()), steps));
+        }
+    }
+
     /** Drops only a share of the packets. This needs the kernel's match {@code statistic}. */
     public static void losePackets(NodeUnderTest node, double probability, Runnable steps) {
         drop(node, " -m statistic --mode random --probability " + probability, steps);

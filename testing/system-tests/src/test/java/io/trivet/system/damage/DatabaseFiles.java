@@ -1,22 +1,11 @@
 package io.trivet.system.damage;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** Damages pages in the files of one node. Create a new instance after each refill. */
 public final class DatabaseFiles {
@@ -26,8 +15,6 @@ public final class DatabaseFiles {
         OLD_COPY,
         FLIPPED_BIT
     }
-
-    private static final int PAGE_BYTES = 8192;
 
     /** All of the worker's relations, and the catalogs that describe them. TOAST tables are named after their owner. */
     private static final String RELATIONS = """
@@ -45,16 +32,14 @@ public final class DatabaseFiles {
             drop table ballast""";
 
     private final DataDirNode node;
-    private final Random random;
-    private final Map<String, Path> files = new TreeMap<>();
-    private final Map<String, List<byte[]>> oldCopies = new HashMap<>();
+    private final Map<String, RelationFile> files = new TreeMap<>();
     private boolean hasSmallBuffers;
 
     public DatabaseFiles(DataDirNode node, Random random) throws IOException {
         this.node = node;
-        this.random = random;
         Path data = node.postgres().home().resolve("data");
-        node.sql("trivet", RELATIONS).forEach(row -> files.put(row.getString(0), data.resolve(row.getString(1))));
+        node.sql("trivet", RELATIONS)
+                .forEach(row -> files.put(row.getString(0), new RelationFile(data.resolve(row.getString(1)), random)));
         // The worker replaces this file by itself. ListIndexTest covers that.
         files.keySet().removeIf(name -> name.startsWith("rows_by_key"));
         node.sql("postgres", "alter system set shared_buffers = '2MB'");
@@ -93,10 +78,8 @@ public final class DatabaseFiles {
     }
 
     private void keepCopies() throws IOException {
-        for (Map.Entry<String, Path> file : files.entrySet()) {
-            oldCopies
-                    .computeIfAbsent(file.getKey(), name -> new ArrayList<>())
-                    .add(Files.readAllBytes(file.getValue()));
+        for (RelationFile file : files.values()) {
+            file.keepCopy();
         }
     }
 
@@ -110,43 +93,6 @@ public final class DatabaseFiles {
     }
 
     public boolean damagePageWith(String text, String relation, Kind kind) throws IOException {
-        byte[] content = Files.readAllBytes(files.get(relation));
-        List<Integer> numbers = new ArrayList<>(
-                IntStream.range(0, content.length / PAGE_BYTES).boxed().toList());
-        Collections.shuffle(numbers, random);
-        for (int number : numbers) {
-            byte[] page = page(content, number);
-            byte[] damaged = switch (kind) {
-                case ZEROS -> new byte[PAGE_BYTES];
-                case OLD_COPY -> oldCopy(relation, number, page);
-                case FLIPPED_BIT -> flipBit(page.clone());
-            };
-            if (!Arrays.equals(page, damaged) && new String(page, StandardCharsets.ISO_8859_1).contains(text)) {
-                try (FileChannel file = FileChannel.open(files.get(relation), StandardOpenOption.WRITE)) {
-                    file.write(ByteBuffer.wrap(damaged), (long) number * PAGE_BYTES);
-                }
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** A page starts with the WAL position of its last change. */
-    private byte[] oldCopy(String relation, int number, byte[] current) {
-        List<byte[]> older = oldCopies.get(relation).stream()
-                .filter(copy -> copy.length > number * PAGE_BYTES)
-                .map(copy -> page(copy, number))
-                .filter(page -> !Arrays.equals(page, 0, Long.BYTES, current, 0, Long.BYTES))
-                .toList();
-        return older.isEmpty() ? current : older.get(random.nextInt(older.size()));
-    }
-
-    private byte[] flipBit(byte[] page) {
-        page[random.nextInt(PAGE_BYTES)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-        return page;
-    }
-
-    private static byte[] page(byte[] content, int number) {
-        return Arrays.copyOfRange(content, number * PAGE_BYTES, (number + 1) * PAGE_BYTES);
+        return files.get(relation).damagePageWith(text, kind);
     }
 }
