@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.KeyView;
 import io.trivet.fixture.Waits;
+import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
+import io.trivet.system.soak.HistoryLoad;
+import io.trivet.system.soak.ImpairmentFaults;
+import io.trivet.system.soak.PurgeCheck;
 import io.trivet.system.soak.ResourceUse;
 import io.trivet.system.soak.SiteRound;
 import io.trivet.system.soak.SoakEvidence;
@@ -43,6 +47,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SoakIT {
     private static final Path LOGS = Path.of("target", "soak-logs", "%tF-%<tH%<tM%<tS".formatted(LocalDateTime.now()));
     private static final int ROUNDS = Integer.getInteger("rounds", 12);
+
+    /** After these rounds, faults kill only one node of three, so that the others live long enough to show a leak. */
+    private static final int EARLY_ROUNDS = ROUNDS / 4;
+
     private static final int MAX_CUT_MILLIS = 30_000;
     private static final Duration WRITE_PAUSE = Duration.ofMillis(400);
     private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(3);
@@ -51,6 +59,7 @@ class SoakIT {
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
     private final SoakFailures failures = new SoakFailures(progress, number -> saveEvidence("failure-" + number));
+    private final PurgeCheck purges = new PurgeCheck();
     private final long seed = Long.getLong("seed", System.currentTimeMillis());
     private final SplittableRandom random = new SplittableRandom(seed);
 
@@ -72,12 +81,15 @@ class SoakIT {
 
     @Test
     void losesNothingAndStopsGrowing() throws IOException {
-        ResourceUse use = new ResourceUse(LOGS.resolve("heap"));
+        ResourceUse use = new ResourceUse(LOGS.resolve("heap"), ROUNDS - EARLY_ROUNDS);
         failures.check("a step that ends the soak", () -> runRounds(use));
         if (ROUNDS < 3) {
             progress.log("WARNING: Leaks were not checked, because that needs three rounds.");
         } else {
             failures.check("the samples", () -> assertEquals(List.of(), use.growing(), "These figures keep growing."));
+            for (String survivor : List.of("eu-w1", "eu-w2", "us-w1")) {
+                failures.check("the life of " + survivor, () -> use.assertLivedLongEnough(survivor));
+            }
         }
         report(use);
         failures.assertNone();
@@ -87,10 +99,14 @@ class SoakIT {
     private void runRounds(ResourceUse use) throws IOException {
         startSites();
         faults = new SoakFaults(eu.cluster(), this::disconnectSites, failures, random);
+        faults.spare("w1");
         Duration length = Duration.ofMinutes(Long.getLong("soak")).dividedBy(ROUNDS);
         Instant start = Instant.now();
         for (int round = 1; round <= ROUNDS; round++) {
             progress.log("Round %d of %d, seed %d.", round, ROUNDS, seed);
+            if (round > EARLY_ROUNDS) {
+                faults.spare("w2");
+            }
             runRound(round, start.plus(length.multipliedBy(round)));
             deleteKeys();
             for (SiteUnderTest site : sites()) {
@@ -121,6 +137,7 @@ class SoakIT {
         us = new SiteUnderTest("us", exchange, new LocalTestCluster(0, 1));
         us.start(loop.vertx());
         eu = new SiteUnderTest("eu", exchange, LocalTestCluster.forSoak());
+        ImpairmentFaults.setQuota(eu.cluster());
         eu.start(loop.vertx());
         eu.linkWith(us, HOME);
         for (SiteUnderTest site : sites()) {
@@ -146,7 +163,7 @@ class SoakIT {
             }
             failures.check("the shared keys", () -> verifySharedKeys(writers));
             sites().forEach(site -> failures.check("the view", () -> awaitCurrentView(site)));
-            round.verify();
+            round.verify(purges);
         }
     }
 
@@ -180,7 +197,7 @@ class SoakIT {
 
     /** Every round starts without keys, so any lasting growth of the databases is waste. */
     private void deleteKeys() {
-        for (String prefix : List.of("shared/", "home/", SiteRound.PREFIX, "bank/")) {
+        for (String prefix : List.of("shared/", "home/", SiteRound.PREFIX, HistoryLoad.PREFIX, "bank/")) {
             eu.cluster()
                     .retry(
                             DELETE_TIMEOUT,
@@ -192,9 +209,13 @@ class SoakIT {
         failures.check("the deletion of shared keys", () -> eu.catchUpBothWays(us));
     }
 
-    private static void sample(SiteUnderTest site, ResourceUse use) throws IOException {
-        String name = site.name() + "-" + SiteRound.SURVIVOR;
-        use.sampleNode(name, site.cluster().pidOf(SiteRound.SURVIVOR));
-        use.sampleDatabase(name, site.cluster().postgres(SiteRound.SURVIVOR).home());
+    private void sample(SiteUnderTest site, ResourceUse use) throws IOException {
+        LocalTestCluster cluster = site.cluster();
+        DatabaseChecker databases = new DatabaseChecker(loop.vertx(), cluster);
+        for (String worker : cluster.workersWithData()) {
+            String name = site.name() + "-" + worker;
+            use.sampleNode(name, cluster.pidOf(worker));
+            use.sampleDatabase(name, cluster.postgres(worker).home(), sql -> databases.query(worker, sql));
+        }
     }
 }

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record ChaosFault(Kind kind, String target, String text, Runnable action) {
     /** The target of a fault that affects the whole cluster. */
-    static final String ALL = "all";
+    public static final String ALL = "all";
 
     /** The target of a membership change that does not protect its worker from other faults. */
     static final String MEMBERSHIP = "the members";
@@ -38,6 +38,13 @@ public record ChaosFault(Kind kind, String target, String text, Runnable action)
         DATABASE_ISOLATED,
         CLOCK_JUMPED,
         DISK_FULL,
+        QUOTA_EXHAUSTED,
+        QUOTAS_FULL,
+        TOAST_DAMAGED,
+        PAGES_DAMAGED,
+        LONG_CUT,
+        ALL_LINKS_CUT,
+        NODE_STARVED,
         DATABASES_KILLED,
         EVERYTHING_KILLED,
         SITES_DISCONNECTED,
@@ -60,6 +67,8 @@ public record ChaosFault(Kind kind, String target, String text, Runnable action)
         return kind == Kind.WORKER_KILLED
                 || kind == Kind.MACHINE_KILLED
                 || kind == Kind.CONTROLLER_KILLED
+                || kind == Kind.TOAST_DAMAGED
+                || kind == Kind.PAGES_DAMAGED
                 || kind == Kind.WORKER_REPLACED;
     }
 

@@ -137,6 +137,8 @@ public final class SessionLoad implements AutoCloseable {
             case 200 -> Boolean.FALSE.equals(Json.decodeValue(reply.text())) ? Outcome.REFUSED : Outcome.DONE;
             case 404, 409 -> Outcome.REFUSED;
             case 0, 500 -> reply.text().startsWith("invalid session") ? Outcome.REFUSED : Outcome.UNKNOWN;
+            // Unlike a refusal, a full disk says nothing about the session or its lock.
+            case 507 -> Outcome.UNKNOWN;
             default -> throw new AssertionError("Unexpected answer: " + reply);
         };
     }

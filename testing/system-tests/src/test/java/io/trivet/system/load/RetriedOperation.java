@@ -107,6 +107,7 @@ public final class RetriedOperation {
                 unknown = true;
                 yield isRead() ? unexpected(answer, node) : retry(node, answer);
             }
+            case 507 -> isRead() ? unexpected(answer, node) : end(unknown ? Kind.UNKNOWN : Kind.NOT_DONE, answer, node);
             default ->
                 answer.content().contains("idempotency-key-too-old")
                         ? end(unknown ? Kind.UNKNOWN : Kind.NOT_DONE, answer, node)

@@ -13,6 +13,16 @@ class ResourceUseTest {
     }
 
     @Test
+    void findsAFileThatGrowsInMostRounds() {
+        assertTrue(ResourceUse.peakKeepsRising(List.of(8L, 9L, 10L, 11L, 11L, 13L, 14L, 14L, 17L), 1));
+    }
+
+    @Test
+    void ignoresOneLastingStepOfAFile() {
+        assertFalse(ResourceUse.peakKeepsRising(List.of(8L, 9L, 9L, 9L, 9L, 9L, 17L, 17L, 17L), 1));
+    }
+
+    @Test
     void ignoresTheWarmUpAndOnePeak() {
         assertFalse(ResourceUse.keepsGrowing(List.of(10L, 50L, 90L, 100L, 102L, 99L, 101L, 300L, 103L)));
     }

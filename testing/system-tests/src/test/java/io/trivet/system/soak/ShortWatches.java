@@ -22,7 +22,7 @@ final class ShortWatches {
     private static final double MAX_SKIPPED_SHARE = 0.1;
 
     /** Outlasts the longest fault. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final TrivetClient client;
     private final AtomicLong skipped = new AtomicLong();

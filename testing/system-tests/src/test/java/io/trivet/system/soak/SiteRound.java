@@ -7,6 +7,7 @@ import io.trivet.system.chaos.ChaosFault.Kind;
 import io.trivet.system.chaos.ChaosFaultGenerator;
 import io.trivet.system.chaos.CheckedLoad;
 import io.trivet.system.chaos.LoadPace;
+import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.NodeUnderTest;
@@ -24,6 +25,8 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,11 +35,12 @@ import java.util.stream.Stream;
 
 /** The clients and faults of the main site in one round. Each round has new clients, so their records stay small. */
 public final class SiteRound implements AutoCloseable {
-    /** Faults never kill this node, because a restart would hide a leak. */
-    public static final String SURVIVOR = "w1";
-
     public static final String PREFIX = "chaos/";
 
+    /** A full worker vacuums and truncates its tables. This worker is never full, so it relies on autovacuum. */
+    private static final String NEVER_FULL = "w1";
+
+    private static final int MAX_DRAWS = 100;
     private static final int MAX_DELAY_MILLIS = 15_000;
     private static final Duration REPAIR_TIMEOUT = Duration.ofMinutes(8);
 
@@ -50,8 +54,11 @@ public final class SiteRound implements AutoCloseable {
     private final Path logs;
     private final CheckedLoad load;
     private final ChaosFaultGenerator faults;
+    private final ImpairmentFaults impairments;
+    private final DatabaseChecker databases;
+    private final HistoryLoad histories;
     private final LockedCounter locks;
-    private final ClientEventLoop sessionLoop = new ClientEventLoop();
+    private final ClientEventLoop loop = new ClientEventLoop();
     private final SessionLoad sessions;
     private final ShortWatches watches;
     private final List<TimedCalls> timedCalls;
@@ -77,10 +84,13 @@ public final class SiteRound implements AutoCloseable {
                 new CheckedLoad.Options(PREFIX + round + "/", LoadPace.GENTLE, site.access(), site::security, logs);
         load = new CheckedLoad(site.cluster(), options, progress, random.split());
         faults = load.faults(Optional.of(site.cluster()), random.split());
+        impairments = new ImpairmentFaults(site, load.inspector());
+        databases = new DatabaseChecker(loop.vertx(), site.cluster());
+        histories = new HistoryLoad(site, loop);
         load.start();
         locks = new LockedCounter(site.client());
-        sessions = new SessionLoad(
-                sessionLoop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(2));
+        sessions =
+                new SessionLoad(loop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(2));
         watches = new ShortWatches(site.client());
         timedCalls = List.of(
                 TimedCalls.ofTransactions(site.client()),
@@ -89,9 +99,22 @@ public final class SiteRound implements AutoCloseable {
     }
 
     /** Causes one fault, or two on different nodes, and repairs them. Returns whether two have overlapped. */
-    boolean causeFaults(Kind kind, Optional<Kind> secondKind) {
-        ChaosFault first = draw(kind, "");
-        Optional<ChaosFault> second = secondKind.map(other -> draw(other, first.target()));
+    boolean causeFaults(Kind kind, Optional<Kind> secondKind, Set<String> survivors) {
+        for (int i = 0; i < MAX_DRAWS; i++) {
+            ChaosFault first = draw(kind, survivors);
+            Optional<ChaosFault> second = secondKind.map(other -> draw(other, survivors));
+            if (second.isEmpty() || !second.get().target().equals(first.target())) {
+                return causeTogether(first, second);
+            }
+        }
+        // Both faults need the only node that may be killed.
+        cause(draw(kind, survivors));
+        awaitHealed();
+        cause(draw(secondKind.orElseThrow(), survivors));
+        return false;
+    }
+
+    private boolean causeTogether(ChaosFault first, Optional<ChaosFault> second) {
         CompletableFuture<Void> repaired =
                 CompletableFuture.runAsync(() -> cause(first), task -> new Thread(task, "fault").start());
         try {
@@ -109,23 +132,43 @@ public final class SiteRound implements AutoCloseable {
         }
     }
 
-    private ChaosFault draw(Kind kind, String busyTarget) {
-        return Stream.generate(() -> faults.next(kind))
-                .filter(fault -> !fault.target().equals(busyTarget))
-                .filter(fault -> !(fault.killsNode() && fault.target().equals(SURVIVOR)))
+    private ChaosFault draw(Kind kind, Set<String> survivors) {
+        return Stream.generate(() -> next(kind))
+                .filter(fault -> !(fault.killsNode() && survivors.contains(fault.target())))
                 .findFirst()
                 .orElseThrow();
     }
 
+    private ChaosFault next(Kind kind) {
+        List<String> workers = site.cluster().workersWithData();
+        List<String> fillable =
+                workers.stream().filter(worker -> !worker.equals(NEVER_FULL)).toList();
+        return switch (kind) {
+            case QUOTA_EXHAUSTED -> impairments.quotaExhausted(pick(fillable));
+            case QUOTAS_FULL -> impairments.quotasFull(fillable);
+            case LONG_CUT -> impairments.longCut(pick(workers));
+            case ALL_LINKS_CUT -> impairments.allLinksCut();
+            case NODE_STARVED -> impairments.starved(pick(workers));
+            case TOAST_DAMAGED, PAGES_DAMAGED ->
+                new PageDamage(site, databases, pick(workers), new Random(random.nextLong())).fault(kind);
+            default -> faults.next(kind);
+        };
+    }
+
+    private String pick(List<String> workers) {
+        return workers.get(random.nextInt(workers.size()));
+    }
+
     private void cause(ChaosFault fault) {
         progress.log("%tT %s", LocalTime.now(), fault.text());
-        if (fault.kind() == Kind.CLOCK_JUMPED) {
-            sessions.duringClockJump(fault.action());
-            latestClockTime = Instant.now().plus(CLOCK_LEAD);
-        } else if (fault.kind() == Kind.WORKER_REMOVED || fault.kind() == Kind.WORKER_REPLACED) {
-            runAndKeepLog(fault);
-        } else {
-            fault.action().run();
+        switch (fault.kind()) {
+            case CLOCK_JUMPED -> {
+                sessions.duringClockJump(fault.action());
+                latestClockTime = Instant.now().plus(CLOCK_LEAD);
+            }
+            case QUOTA_EXHAUSTED -> histories.duringExhaustedDisk(fault.action());
+            case WORKER_REMOVED, WORKER_REPLACED, TOAST_DAMAGED, PAGES_DAMAGED -> runAndKeepLog(fault);
+            default -> fault.action().run();
         }
         progress.log("%tT finished: %s", LocalTime.now(), fault.text());
     }
@@ -184,10 +227,13 @@ public final class SiteRound implements AutoCloseable {
         checkAndLog("the locks", locks::stopAndVerify);
         checkAndLog("the watches", watches::stopAndVerify);
         timedCalls.forEach(calls -> checkAndLog("the timed calls", calls::stopAndVerify));
+        checkAndLog("the histories", histories::stopAndVerify);
     }
 
     /** Both sites must have stopped and caught up. */
-    public void verify() {
+    public void verify(PurgeCheck purges) {
+        List<String> workers = site.cluster().workersWithData();
+        checkAndLog("the purges", () -> purges.verify(histories.deletedKeys(), databases, workers));
         if (loadIsSound) {
             // The sites purge tombstones after a second, so the comparison ignores them.
             checkAndLog("the history and the replicas", () -> load.verify(false));
@@ -202,7 +248,7 @@ public final class SiteRound implements AutoCloseable {
     public void close() throws IOException {
         load.saveHistory();
         sessions.close();
-        sessionLoop.close();
+        loop.close();
         load.close();
     }
 }

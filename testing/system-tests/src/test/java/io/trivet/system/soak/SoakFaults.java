@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -35,11 +37,27 @@ public final class SoakFaults {
             Kind.INBOUND_BLOCKED,
             Kind.NODE_LOSES_PACKETS,
             Kind.CLOCK_JUMPED,
-            Kind.DISK_FULL);
+            Kind.DISK_FULL,
+            Kind.QUOTA_EXHAUSTED);
 
     private static final List<Kind> OF_A_SITE =
-            List.of(Kind.DATABASES_KILLED, Kind.SITES_DISCONNECTED, Kind.WORKER_ADDED, Kind.WORKER_REPLACED);
+            List.of(Kind.SITES_DISCONNECTED, Kind.WORKER_ADDED, Kind.WORKER_REPLACED);
 
+    /** These faults affect all nodes, or need two healthy nodes for the expected reaction. */
+    private static final List<Kind> ALONE = List.of(
+            Kind.DATABASES_KILLED,
+            Kind.QUOTAS_FULL,
+            Kind.ALL_LINKS_CUT,
+            Kind.LONG_CUT,
+            Kind.NODE_STARVED,
+            Kind.TOAST_DAMAGED,
+            Kind.PAGES_DAMAGED);
+
+    private final List<Kind> selected = Optional.ofNullable(System.getProperty("faults"))
+            .map(names -> Stream.of(names.split(",")).map(Kind::valueOf))
+            .orElseGet(() -> Stream.of(OF_ONE_NODE, OF_A_SITE, ALONE).flatMap(List::stream))
+            .toList();
+    private final Set<String> survivors = new HashSet<>();
     private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
     private final Map<Kind, String> impossible = new EnumMap<>(Kind.class);
     private final List<Kind> remaining = new ArrayList<>();
@@ -58,7 +76,9 @@ public final class SoakFaults {
         this.disconnectSites = disconnectSites;
         this.random = random;
         NodeUnderTest node = cluster.nodes().get(0);
-        probe(Kind.INBOUND_BLOCKED, () -> LoopbackCut.during(node, () -> {}));
+        for (Kind cut : List.of(Kind.INBOUND_BLOCKED, Kind.LONG_CUT, Kind.ALL_LINKS_CUT)) {
+            probe(cut, () -> LoopbackCut.during(node, () -> {}));
+        }
         probe(Kind.NODE_LOSES_PACKETS, () -> LoopbackCut.losePackets(node, 0, () -> {}));
         probe(Kind.DISK_FULL, () -> assertTrue(cluster.disks().isPresent(), "Install prlimit."));
     }
@@ -72,9 +92,12 @@ public final class SoakFaults {
     }
 
     private List<Kind> possibleKinds() {
-        return Stream.concat(OF_ONE_NODE.stream(), OF_A_SITE.stream())
-                .filter(kind -> !impossible.containsKey(kind))
-                .toList();
+        return selected.stream().filter(kind -> !impossible.containsKey(kind)).toList();
+    }
+
+    /** No later fault kills this node or replaces its database, because that would hide a leak. */
+    public void spare(String node) {
+        survivors.add(node);
     }
 
     /** Causes at least one fault. */
@@ -109,8 +132,8 @@ public final class SoakFaults {
             if (kind == Kind.SITES_DISCONNECTED) {
                 disconnectSites.run();
             } else {
-                boolean paired = kind != Kind.DATABASES_KILLED && (late || random.nextBoolean());
-                pairs += round.causeFaults(kind, paired ? takeSecondKind() : Optional.empty()) ? 1 : 0;
+                boolean paired = !ALONE.contains(kind) && (late || random.nextBoolean());
+                pairs += round.causeFaults(kind, paired ? takeSecondKind() : Optional.empty(), survivors) ? 1 : 0;
             }
         });
         TimedWait.sleep(Duration.ofMillis(late ? 0 : random.nextInt(MAX_CALM_MILLIS)));
