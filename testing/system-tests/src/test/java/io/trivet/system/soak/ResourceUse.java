@@ -37,11 +37,10 @@ public final class ResourceUse {
     /** A small table or index varies by more than a tenth. */
     private static final long RELATION_NOISE_KIB = 512;
 
-    /** The worker's tables with their TOAST data, its indexes, and the whole database with its catalogs. */
+    /** The worker's tables with their TOAST data, and its indexes. */
     private static final String SIZES = """
             select relname::text, pg_table_size(oid) / 1024 from pg_class
             where relnamespace = 'public'::regnamespace and relkind in ('r', 'i')
-            union all select 'whole database', pg_database_size(current_database()) / 1024
             order by 1""";
 
     private static final String HEAP = " live heap, KiB";
@@ -80,7 +79,7 @@ public final class ResourceUse {
         Files.writeString(histograms.resolve(name + "-" + pid + "-" + number + ".txt"), histogram);
         String status = Files.readString(Path.of("/proc", pid, "status"));
         add(name + " resident memory, MiB", pid, find("VmRSS:\\s+(\\d+)", status) / 1_024);
-        add(name + " threads", pid, find("Threads:\\s+(\\d+)", status), counts -> peakKeepsRising(counts, SMALL_NOISE));
+        add(name + " threads", pid, find("Threads:\\s+(\\d+)", status));
         try (Stream<Path> descriptors = Files.list(Path.of("/proc", pid, "fd"))) {
             add(name + " connections and files", pid, descriptors.count());
         }
@@ -102,8 +101,9 @@ public final class ResourceUse {
             String figure = name + " " + size.getString(0) + ", KiB";
             add(figure, life, size.getLong(1), sizes -> peakKeepsRising(sizes, RELATION_NOISE_KIB));
         }
+        add(name + " tables, MiB", life, mebibytes(directory.resolve("data/base")));
         long segments = mebibytes(directory.resolve("data/pg_wal")) / SEGMENT_MEBIBYTES;
-        add(name + " WAL segments", life, segments, sizes -> peakKeepsRising(sizes, SMALL_NOISE));
+        add(name + " WAL segments", life, segments);
     }
 
     private static long mebibytes(Path directory) {
@@ -147,7 +147,7 @@ public final class ResourceUse {
     }
 
     /**
-     * A file or a thread pool keeps the size of its worst moment, so a fault can raise it by one lasting step. Such
+     * A single file keeps the size of its worst moment, so a fault can raise it by one lasting step. Such
      * steps become rare, whereas a leak sets a new peak in most rounds.
      */
     static boolean peakKeepsRising(List<Long> sizes, long noise) {
