@@ -24,6 +24,7 @@ final class JavaContender {
         while (!input.isDone()) {
             Lease lease = client.lock(arguments[0]).acquire(Duration.ofMinutes(1)).await();
             Files.writeString(journal, "enter " + lease.fencingNumber() + "\n", StandardOpenOption.APPEND);
+            // This stands for work under the lock, during which a second holder would show in the journal.
             Thread.sleep(20);
             Files.writeString(journal, "leave " + lease.fencingNumber() + "\n", StandardOpenOption.APPEND);
             lease.release().await();

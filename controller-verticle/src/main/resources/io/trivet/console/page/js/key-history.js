@@ -13,7 +13,7 @@ const TIMEOUT_MILLIS = 6000;
 const DEBOUNCE_MILLIS = 250;
 const LABELS = { put: "Written", increment: "Incremented", delete: "Deleted", expire: "Expired", undo: "Undo", earlier: "Before the history" };
 
-/** Calls `onRestore` with a function that sends the write. Without `onRestore`, there are no buttons. */
+/** Shows Restore buttons only if you pass `onRestore`. A click passes it a function that restores the version. */
 export function keyHistory(key, root, onRestore) {
   let history;
   let timer;
