@@ -6,7 +6,6 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.common.Clock;
@@ -36,18 +35,6 @@ final class SpanSender {
         SDK_LOG.addHandler(new SLF4JBridgeHandler());
     }
 
-    private static final class HeaderGetter implements TextMapGetter<MultiMap> {
-        @Override
-        public Iterable<String> keys(MultiMap headers) {
-            return headers.names();
-        }
-
-        @Override
-        public String get(MultiMap headers, String name) {
-            return headers.get(name);
-        }
-    }
-
     SpanSender(String node, IntFunction<String> workerNames) {
         this.workerNames = workerNames;
         this.sdk = AutoConfiguredOpenTelemetrySdk.builder()
@@ -66,7 +53,7 @@ final class SpanSender {
         long clockOffset = Clock.getDefault().now() - System.nanoTime();
         Context caller = sdk.getPropagators()
                 .getTextMapPropagator()
-                .extract(Context.root(), timing.headers(), new HeaderGetter());
+                .extract(Context.root(), timing.headers(), MultiMap::get);
         String name = timing.method() + " " + request.route();
         Span span = start(name, SpanKind.SERVER, caller, clockOffset + timing.startNanos());
         if (!span.isRecording()) {
