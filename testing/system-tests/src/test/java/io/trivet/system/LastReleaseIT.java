@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import io.trivet.system.upgrade.FillerKeys;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -145,6 +146,8 @@ class LastReleaseIT {
         NodeUnderTest w1 = cluster.node("w1");
         operator = new UnretriedCalls(loop.vertx(), eu.access());
         stored = new StoredKeys(eu.client());
+        FillerKeys.write(eu.client());
+        progress.log("The keys are written.");
         heldLease =
                 operator.expect(200, w1, "POST /v1/locks/held?lease=1d").json().getString("lease_id");
         features = new NewFeatures(operator, w1, new NodeUnderTest("w1", w1.port() + CONSUL_PORT_OFFSET));
@@ -219,13 +222,15 @@ class LastReleaseIT {
 
     private void restoreBackup() throws IOException {
         SiteUnderTest restored = startSite("restored", next, 0, 1);
-        restored.run("trivet restore released.backup").exits(0);
+        next.trivet(restored.cluster(), "w1", "restore", exchange + "/released.backup");
+        FillerKeys.assertComplete(restored.client());
         stored.assertSameContent(restored.client());
         euLoad.assertWholeTransfers(restored.client());
     }
 
     private void assertNothingLost() {
         eu.catchUpBothWays(us);
+        FillerKeys.assertComplete(eu.client());
         Map<String, String> values = eu.values("shop/");
         keyLoad.writesByKey()
                 .forEach((key, writes) -> assertEquals(UnretriedLoad.VALUE_PREFIX + writes, values.get(key), key));

@@ -21,6 +21,9 @@ public record Installation(Path directory) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+    /** Long enough to restore a million keys. */
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(8);
+
     /** Release 1.1.0. */
     private static final String RELEASED_COMMIT = "228891f3";
 
@@ -85,7 +88,7 @@ public record Installation(Path directory) {
             environment.put(
                     "TRIVET_CACERT", cluster.data().resolve("certs/ca.crt").toString());
         });
-        return new HostShell(environment, TIMEOUT)
+        return new HostShell(environment, COMMAND_TIMEOUT)
                 .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList());
     }
 
