@@ -35,7 +35,6 @@ public final class Doctor {
 
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
-    private final LongSupplier systemClock;
     private final NodeList nodeList;
     private final ClusterInfo cluster;
     private final InventorySource inventory;
@@ -61,7 +60,6 @@ public final class Doctor {
             ActivityRecorder recorder) {
         this.endpoint = endpoint;
         this.scheduler = scheduler;
-        this.systemClock = systemClock;
         this.nodeList = nodeList;
         this.cluster = cluster;
         this.inventory = inventory;

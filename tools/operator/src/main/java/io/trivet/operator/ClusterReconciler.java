@@ -60,7 +60,7 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         }
         // Also during a pause, because a starting worker waits for its zone.
         Map<String, String> zones = new HashMap<>();
-        attempt("give the workers their zones", problems, () -> new WorkerZones(cluster, objects).announce(zones));
+        attempt("give the workers their zones", problems, () -> new WorkerZones(objects).announce(zones));
         WorkerCalls workers = new WorkerCalls(
                 vertx, cluster, ClusterObjects.contentOf(objects.findOwn(Secret.class, cluster.nameOf("admin"))));
         ObservedCluster seen = new ClusterObserver(cluster, objects, workers).observe();

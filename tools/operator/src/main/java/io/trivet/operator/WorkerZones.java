@@ -2,7 +2,6 @@ package io.trivet.operator;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.trivet.operator.manifest.ClusterManifests;
-import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.plan.ClusterReport;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Gives each worker the zone of its machine, which Kubernetes does only from 1.35 on. */
-record WorkerZones(DesiredCluster cluster, ClusterObjects objects) {
+record WorkerZones(ClusterObjects objects) {
     private static final String LABEL = "topology.kubernetes.io/zone";
     private static final String NO_ZONE = "default";
 
