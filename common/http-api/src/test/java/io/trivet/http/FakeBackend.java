@@ -81,7 +81,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         Query query = new Query(KeySpan.of(Bytes.EMPTY, after), limit, values, MAX_PAGE_BYTES, false, timeoutMillis);
         return answers(worker)
                 .map(yes ->
-                        worker == EMPTY_WORKER ? Page.EMPTY : page(items(query).toList(), query));
+                        worker == EMPTY_WORKER ? new Page(List.of(), false) : page(items(query).toList(), query));
     }
 
     /** Each partition takes two steps, and partition 2 has no leader. */

@@ -46,7 +46,7 @@ final class InMemoryMapVoter {
                 node.scheduler(),
                 () -> 0,
                 ConsensusSettings.DEFAULT,
-                ConsensusListener.NONE);
+                new ConsensusListener() {});
         this.replica = LaneReplicas.open(environment, new InMemoryStorage(new InMemoryRows(0)), partition -> true)
                 .result();
         node.openEndpoint("lane0", this::handle);

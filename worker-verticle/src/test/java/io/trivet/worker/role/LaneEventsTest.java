@@ -34,7 +34,8 @@ final class LaneEventsTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
-    private final WatchFeed watchFeed = new WatchFeed(new ForbiddenScheduler(), WatchFeed.Limits.DEFAULTS);
+    private final WatchFeed watchFeed =
+            new WatchFeed(new ForbiddenScheduler(), new WatchFeed.Limits(1_000, 256 << 10, 4 << 10));
     private final LaneEvents events = new LaneEvents(counters, watchFeed, damage -> {}, stopped::add);
 
     @BeforeEach

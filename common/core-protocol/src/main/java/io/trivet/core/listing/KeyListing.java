@@ -34,7 +34,6 @@ public interface KeyListing {
      * @param more whether further keys may follow
      */
     record Page(List<ListedKey> items, boolean more) {
-        public static final Page EMPTY = new Page(List.of(), false);
         public static final Page TOO_LARGE = new Page(List.of(), true);
 
         public Page {

@@ -363,11 +363,5 @@ public final class WatchFeed {
      * @param maxBytes the size of the buffered changes per partition
      * @param maxValueBytes the largest value that a change includes
      */
-    public record Limits(int maxKeys, int maxBytes, int maxValueBytes) {
-        private static final int MAX_KEYS = 1_000;
-        private static final int MAX_BYTES = 256 << 10;
-        private static final int MAX_VALUE_BYTES = 4 << 10;
-
-        public static final Limits DEFAULTS = new Limits(MAX_KEYS, MAX_BYTES, MAX_VALUE_BYTES);
-    }
+    public record Limits(int maxKeys, int maxBytes, int maxValueBytes) {}
 }

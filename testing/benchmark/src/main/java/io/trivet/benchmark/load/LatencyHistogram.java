@@ -12,8 +12,6 @@ import java.util.TreeMap;
  * @param weights the number of operations for each latency in microseconds; fractional if derived from percentiles
  */
 public record LatencyHistogram(NavigableMap<Long, Double> weights) {
-    public static final LatencyHistogram EMPTY = new LatencyHistogram(new TreeMap<>());
-
     public static LatencyHistogram of(Collection<Long> micros) {
         NavigableMap<Long, Double> weights = new TreeMap<>();
         micros.forEach(each -> weights.merge(each, 1.0, Double::sum));

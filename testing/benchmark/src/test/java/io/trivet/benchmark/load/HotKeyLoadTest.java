@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class HotKeyLoadTest {
     private static LoadSample verify(long acknowledged, long unknown, long increase) {
-        LoadSample sample = new LoadSample(acknowledged, unknown, 1, LatencyHistogram.EMPTY, List.of());
+        LoadSample sample = new LoadSample(acknowledged, unknown, 1, LatencyHistogram.of(List.of()), List.of());
         return HotKeyLoad.verify(new ClosedLoop.Outcome(sample, unknown), increase);
     }
 

@@ -25,7 +25,7 @@ class LatencyHistogramTest {
 
     @Test
     void emptyHistogramReportsZero() {
-        assertEquals(0, LatencyHistogram.EMPTY.percentileMillis(50));
+        assertEquals(0, LatencyHistogram.of(List.of()).percentileMillis(50));
     }
 
     @Test

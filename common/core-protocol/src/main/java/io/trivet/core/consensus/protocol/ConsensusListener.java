@@ -8,8 +8,6 @@ import java.util.Optional;
 
 /** Receives protocol events, for logs, metrics, watches and the simulation's invariants. */
 public interface ConsensusListener {
-    ConsensusListener NONE = new ConsensusListener() {};
-
     default void onElected(int partition, Ballot ballot, PartitionConfig config) {}
 
     /** The leader has moved to a higher ballot. {@link #onElected} follows. */

@@ -71,7 +71,7 @@ public final class ConsensusFixtures {
     /** Creates an environment without randomness. */
     public static ReplicaEnvironment environment(
             int self, ReplicaClient client, Scheduler scheduler, ConsensusSettings settings) {
-        return environment(self, client, scheduler, settings, ConsensusListener.NONE);
+        return environment(self, client, scheduler, settings, new ConsensusListener() {});
     }
 
     static ReplicaEnvironment environment(
