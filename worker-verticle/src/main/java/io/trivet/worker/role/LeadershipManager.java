@@ -108,6 +108,8 @@ final class LeadershipManager {
     Future<Void> stop() {
         stopped = true;
         state.setLeaving(true);
+        // The node may exit before its next heartbeat, and would then seem to have failed.
+        membership.publishHeartbeat();
         Optional<ClusterMap> map = membership.maps().newest();
         return self.isEmpty() || map.isEmpty() ? Future.succeededFuture() : transferAll(self.get(), map.get());
     }

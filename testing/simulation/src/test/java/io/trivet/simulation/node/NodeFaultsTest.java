@@ -62,6 +62,18 @@ final class NodeFaultsTest {
         assertTrue(known.canLead(number));
     }
 
+    @Test
+    void aWorkerThatStopsBetweenTwoHeartbeatsAnnouncesItsShutdown() {
+        NodeList known = cluster.workers().get(0).process().node().membership().nodeList();
+        int number = victim.number().orElseThrow();
+
+        victim.process().stopLanes(victim.process()::kill);
+        run(5_000);
+
+        assertEquals(Optional.empty(), known.liveWorker(number));
+        assertTrue(known.isLeaving(number));
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 0", "3, 1"})
     void aRestoreIsExcusedOnlyIfNewWorkersAloneCanApproveIt(int newWorkers, int excused) {
