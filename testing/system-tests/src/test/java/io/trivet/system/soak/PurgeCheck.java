@@ -22,20 +22,19 @@ public final class PurgeCheck {
     String verify(List<String> deletedKeys, DatabaseChecker databases, List<String> workers) {
         Instant now = Instant.now();
         deletedKeys.forEach(key -> deletedAt.put(key, now));
-        // A replica may miss a purge, so a key counts as left only if all workers still have its row.
-        Set<String> left = new HashSet<>(deletedAt.keySet());
+        // A row on any worker counts. Otherwise one new database could hide that the others never purge.
+        Set<String> left = new HashSet<>();
         for (String worker : workers) {
-            Set<String> stored = new HashSet<>();
-            databases.query(worker, "select key from entries").forEach(row -> stored.add(row.getString(0)));
-            left.retainAll(stored);
+            databases.query(worker, "select key from entries").forEach(row -> left.add(row.getString(0)));
         }
+        left.retainAll(deletedAt.keySet());
         List<String> due = deletedAt.keySet().stream()
                 .filter(key -> deletedAt.get(key).plus(DUE_AFTER).isBefore(now))
                 .toList();
         long overdue = due.stream().filter(left::contains).count();
-        String summary = "%,d of %,d deleted keys with a history are purged, and %,d are overdue"
-                .formatted(deletedAt.size() - left.size(), deletedAt.size(), overdue);
-        // A sweep during a fault purges nothing, so some partitions are late.
+        String summary = "%,d of %,d deleted keys with a history are purged, and %,d of %,d due keys are left"
+                .formatted(deletedAt.size() - left.size(), deletedAt.size(), overdue, due.size());
+        // A sweep during a fault purges nothing, so some partitions are late. A replica may also miss a purge.
         assertTrue(2 * overdue <= due.size(), summary);
         return summary;
     }
