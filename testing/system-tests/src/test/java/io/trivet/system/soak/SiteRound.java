@@ -1,5 +1,6 @@
 package io.trivet.system.soak;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.system.chaos.ChaosFault;
@@ -117,19 +118,15 @@ public final class SiteRound implements AutoCloseable {
     private boolean causeTogether(ChaosFault first, Optional<ChaosFault> second) {
         CompletableFuture<Void> repaired =
                 CompletableFuture.runAsync(() -> cause(first), task -> new Thread(task, "fault").start());
-        try {
-            if (second.isPresent() && first.isMembershipChange()) {
-                // Otherwise most faults would be over before any replica moves.
-                repaired.copy()
-                        .completeOnTimeout(null, random.nextInt(MAX_DELAY_MILLIS), TimeUnit.MILLISECONDS)
-                        .join();
-            }
-            boolean overlapping = second.isPresent() && !repaired.isDone();
-            second.ifPresent(this::cause);
-            return overlapping;
-        } finally {
-            TimedWait.join(REPAIR_TIMEOUT, repaired);
+        if (second.isPresent() && first.isMembershipChange()) {
+            // Otherwise most faults would be over before any replica moves.
+            repaired.exceptionally(reportedBelow -> null)
+                    .completeOnTimeout(null, random.nextInt(MAX_DELAY_MILLIS), TimeUnit.MILLISECONDS)
+                    .join();
         }
+        boolean overlapping = second.isPresent() && !repaired.isDone();
+        assertAll(() -> second.ifPresent(this::cause), () -> TimedWait.join(REPAIR_TIMEOUT, repaired));
+        return overlapping;
     }
 
     private ChaosFault draw(Kind kind, Set<String> survivors) {
