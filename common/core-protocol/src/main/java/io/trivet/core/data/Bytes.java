@@ -43,6 +43,11 @@ public final class Bytes implements Comparable<Bytes> {
         return bytes.length >= length && Arrays.equals(bytes, 0, length, prefix.bytes, 0, length);
     }
 
+    /** Whether a key can have both prefixes. */
+    public boolean overlaps(Bytes prefix) {
+        return startsWith(prefix) || prefix.startsWith(this);
+    }
+
     /** Returns the smallest byte string above this one. */
     public Bytes successor() {
         return new Bytes(Arrays.copyOf(bytes, bytes.length + 1));

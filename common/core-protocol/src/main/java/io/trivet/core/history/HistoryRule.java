@@ -25,8 +25,4 @@ public record HistoryRule(Bytes prefix, int versions, long ageMillis, long since
     public HistoryRule enforcedAt(long wallClockMillis) {
         return new HistoryRule(prefix, versions, ageMillis, earliest(wallClockMillis), ageMillis);
     }
-
-    public static boolean overlap(Bytes prefix, Bytes other) {
-        return prefix.startsWith(other) || other.startsWith(prefix);
-    }
 }

@@ -44,7 +44,7 @@ public record HistoryRules(long version, List<HistoryRule> all) {
 
     public Optional<HistoryRule> overlapping(Bytes prefix) {
         return all.stream()
-                .filter(rule -> HistoryRule.overlap(rule.prefix(), prefix))
+                .filter(rule -> rule.prefix().overlaps(prefix))
                 .findFirst();
     }
 

@@ -6,11 +6,11 @@ import io.trivet.core.watch.Change.Kind;
 import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.http.server.EntityTags;
+import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.ValueJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -105,15 +105,11 @@ final class EventEncoder {
                     .put("size", metadata.size())
                     .put("type", metadata.contentType());
         }
-        json.put("modified_at", instant(metadata.writtenAt()));
+        json.put("modified_at", ResultJson.instant(metadata.writtenAt()));
         if (metadata.expiresAt() != KeyState.NEVER) {
-            json.put("expires_at", instant(metadata.expiresAt()));
+            json.put("expires_at", ResultJson.instant(metadata.expiresAt()));
         }
         change.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));
         return json;
-    }
-
-    private static String instant(long wallClock) {
-        return Instant.ofEpochMilli(wallClock).toString();
     }
 }

@@ -20,12 +20,12 @@ import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -204,9 +204,9 @@ public final class KeyEndpoints {
                 .put("etag", EntityTags.format(item.etag()))
                 .put("size", item.size())
                 .put("type", item.contentType())
-                .put("modified_at", instant(item.writtenAt()));
+                .put("modified_at", ResultJson.instant(item.writtenAt()));
         if (item.expiresAt() != KeyState.NEVER) {
-            json.put("expires_at", instant(item.expiresAt()));
+            json.put("expires_at", ResultJson.instant(item.expiresAt()));
         }
         if (item.fencingNumber() > 0) {
             json.put("fencing_number", item.fencingNumber());
@@ -216,10 +216,6 @@ public final class KeyEndpoints {
         }
         item.value().filter(any -> withValue).ifPresent(value -> json.put("value", ValueJson.tagged(value)));
         return json;
-    }
-
-    private static String instant(long wallClock) {
-        return Instant.ofEpochMilli(wallClock).toString();
     }
 
     public static Bytes key(ApiRequest request) {

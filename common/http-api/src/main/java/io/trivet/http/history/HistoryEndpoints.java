@@ -126,10 +126,10 @@ public final class HistoryEndpoints {
         if (time < earliest) {
             throw new ProblemException(
                     ProblemType.NO_HISTORY,
-                    "The history of '" + rule.prefix() + "' reaches back only to " + HistoryJson.instant(earliest)
+                    "The history of '" + rule.prefix() + "' reaches back only to " + ResultJson.instant(earliest)
                             + ". Nothing was changed. Choose a later time, or restore a backup.");
         }
-        return HistoryJson.instant(time);
+        return ResultJson.instant(time);
     }
 
     private Future<VersionList> read(ApiRequest request, Bytes key, HistoryRule rule) {
@@ -144,7 +144,7 @@ public final class HistoryEndpoints {
             Instant time = OffsetDateTime.parse(text).toInstant();
             if (time.isBefore(Instant.EPOCH) || time.isAfter(Instant.ofEpochMilli(now))) {
                 throw ProblemException.malformedParameter(
-                        "'to' must be in the past. It is now " + HistoryJson.instant(now) + ".");
+                        "'to' must be in the past. It is now " + ResultJson.instant(now) + ".");
             }
             return time.toEpochMilli();
         } catch (DateTimeParseException notATime) {

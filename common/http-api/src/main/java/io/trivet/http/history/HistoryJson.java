@@ -10,7 +10,6 @@ import io.trivet.core.undo.KeyUndo;
 import io.trivet.http.service.ResultJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -23,7 +22,7 @@ final class HistoryJson {
                 .put("prefix", rule.prefix().text())
                 .put("versions", rule.versions())
                 .put("for_ms", rule.ageMillis())
-                .put("since", instant(rule.earliest(now)));
+                .put("since", ResultJson.instant(rule.earliest(now)));
     }
 
     static JsonObject ofHistory(Bytes key, VersionList history, long now) {
@@ -33,10 +32,11 @@ final class HistoryJson {
                         || entry.state().isPresent())
                 .forEach(entry -> versions.add(0, ofVersion(entry)));
         long oldest = history.isTruncated() ? history.entries().get(0).time() : 0;
+        long completeSince = Math.max(oldest, history.rule().earliest(now));
         return new JsonObject()
                 .put("key", key.text())
                 .put("rule", ofRule(history.rule(), now))
-                .put("complete_since", instant(Math.max(oldest, history.rule().earliest(now))))
+                .put("complete_since", ResultJson.instant(completeSince))
                 .put("truncated", history.isTruncated())
                 .put("versions", versions);
     }
@@ -44,7 +44,7 @@ final class HistoryJson {
     private static JsonObject ofVersion(HistoryEntry entry) {
         JsonObject json = withUser(entry)
                 .put("change", entry.kind().name().toLowerCase(Locale.ROOT))
-                .put("time", instant(entry.time()))
+                .put("time", ResultJson.instant(entry.time()))
                 .put("fencing_number", entry.state().fencingNumber());
         transactionOf(entry).ifPresent(transaction -> json.put("transaction", transaction));
         if (entry.state().content() instanceof KeyState.Content.Value value) {
@@ -65,7 +65,7 @@ final class HistoryJson {
         JsonObject json = withUser(present)
                 .put("key", key.text())
                 .put("action", verdict.action)
-                .put("changed_at", instant(present.time()))
+                .put("changed_at", ResultJson.instant(present.time()))
                 .put("transactions", transactions);
         if (!verdict.reason.isEmpty()) {
             json.put("reason", verdict.reason);
@@ -90,9 +90,5 @@ final class HistoryJson {
         return entry.transaction()
                 .map(id -> JsonObject.of(
                         "id", id.toString(), "writes", entry.author().transactionWrites()));
-    }
-
-    static String instant(long wallClockMillis) {
-        return Instant.ofEpochMilli(wallClockMillis).toString();
     }
 }

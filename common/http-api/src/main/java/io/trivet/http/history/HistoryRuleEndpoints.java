@@ -144,7 +144,7 @@ public final class HistoryRuleEndpoints {
                                     stored.value().plan().homes(),
                                     stored.value().proposal().homes())
                             .flatMap(homes -> homes.keySet().stream())
-                            .anyMatch(prefix -> HistoryRule.overlap(Bytes.utf8(prefix), keys));
+                            .anyMatch(prefix -> Bytes.utf8(prefix).overlaps(keys));
                     String reason = "Linked sites share keys of '" + keys + "', and shared keys can have no history.";
                     return shared
                             ? Future.failedFuture(new ProblemException(refusal, reason + " Nothing was changed."))

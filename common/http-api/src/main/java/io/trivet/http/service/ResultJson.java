@@ -5,8 +5,9 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.WriteReply;
 import io.trivet.http.server.EntityTags;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 
-/** Encodes the fields that the results of batches and transactions have in common. */
+/** Encodes the fields that several kinds of results have in common, such as those of batches and transactions. */
 public final class ResultJson {
     public static final String STATUS = "status";
 
@@ -14,6 +15,10 @@ public final class ResultJson {
     public static final int BYTES_PER_OPERATION = 600;
 
     private ResultJson() {}
+
+    public static String instant(long wallClockMillis) {
+        return Instant.ofEpochMilli(wallClockMillis).toString();
+    }
 
     /** Returns the status of a write that was applied. */
     public static int statusOf(WriteReply reply) {

@@ -48,7 +48,7 @@ public final class SiteAccess {
     private static List<String> copiesIn(SiteOffer offer, Bytes keys) {
         String self = offer.proposal().self();
         return offer.plan().prefixes().stream()
-                .filter(prefix -> prefix.start().startsWith(keys) || keys.startsWith(prefix.start()))
+                .filter(prefix -> prefix.start().overlaps(keys))
                 .filter(prefix ->
                         prefix.home().filter(home -> !home.name().equals(self)).isPresent())
                 .map(prefix -> prefix.start().text())
