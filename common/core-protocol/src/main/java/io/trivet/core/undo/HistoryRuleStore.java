@@ -17,6 +17,7 @@ import io.trivet.core.sharing.SitePlan;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /** Keeps the history rules in an internal key, and makes all partitions follow them. */
 public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> gateway) {
@@ -45,13 +46,13 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
      * stored rules never promise more than the partitions do (H2), so you can simply repeat the change.
      */
     public Future<HistoryRules> replace(
-            Stored before, List<HistoryRule> rules, WatermarkUpdate partitions, long timeoutMillis) {
+            Stored before, List<HistoryRule> rules, WatermarkUpdate partitions, LongSupplier millisLeft) {
         Scheduler clock = partitions.scheduler();
         // A recovery can lose the last versions of the key, although partitions have them.
         long version = Math.max(before.rules.version() + 1, clock.wallClockMillis());
         return store(new HistoryRules(version, rules), before.unchanged)
                 .compose(pending -> partitions
-                        .run(new BackupRequest.Step.InstallHistoryRules(pending.rules), timeoutMillis)
+                        .run(new BackupRequest.Step.InstallHistoryRules(pending.rules), millisLeft.getAsLong())
                         .map(pending))
                 .compose(installed -> {
                     List<HistoryRule> enforced = rules.stream()

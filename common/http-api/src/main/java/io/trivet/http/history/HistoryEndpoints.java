@@ -52,8 +52,9 @@ public final class HistoryEndpoints {
     public Future<ApiResponse> show(ApiRequest request) {
         Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
         request.caller().requireRead(key);
-        return rules.ruleFor(key)
-                .compose(rule -> read(request, key, rule))
+        HistoryDeadline deadline = rules.deadlineIn(service.timeoutMillis(request));
+        return rules.ruleFor(key, deadline)
+                .compose(rule -> read(request, key, rule, deadline))
                 .map(history -> ApiResponse.json(200, HistoryJson.ofHistory(key, history, service.wallClock())));
     }
 
@@ -64,18 +65,20 @@ public final class HistoryEndpoints {
 
     public Future<ApiResponse> plan(ApiRequest request) {
         QueryParameters query = request.query();
+        HistoryDeadline deadline = rules.deadlineIn(service.timeoutMillis(request));
         Optional<Long> time = query.get("to").map(this::parseTime);
         if (query.has("key") == query.has("prefix") || query.has("prefix") && time.isEmpty()) {
             throw ProblemException.malformedParameter("An undo needs either 'key', or 'prefix' and 'to'.");
         } else if (query.has("key")) {
             Bytes key = RequestFieldParser.keyFromQuery(query);
             request.caller().requireRead(key);
-            return rules.ruleFor(key).compose(rule -> plan(request, List.of(key), rule, time, Optional.empty()));
+            return rules.ruleFor(key, deadline)
+                    .compose(rule -> plan(request, List.of(key), rule, time, Optional.empty(), deadline));
         }
         KeySpan span = ListParameters.span(query).andDeletedKeys();
         request.caller().requireList(span.prefix());
-        return rules.ruleFor(span.prefix())
-                .compose(rule -> changedKeys(request, span, time.get()).compose(page -> {
+        return rules.ruleFor(span.prefix(), deadline)
+                .compose(rule -> changedKeys(request, span, time.get(), deadline).compose(page -> {
                     List<Bytes> keys = page.items().stream().map(ListedKey::key).toList();
                     // The list has given up the request's turn, so the reads need a new one.
                     int weight = ClusterCalls.MAX_LIGHT_OPERATIONS + 1 + keys.size();
@@ -83,15 +86,16 @@ public final class HistoryEndpoints {
                             .withOperations(
                                     request.caller(),
                                     weight,
-                                    service.timeoutMillis(request),
-                                    () -> plan(request, keys, rule, time, page.next()));
+                                    deadline.millisLeft(),
+                                    () -> plan(request, keys, rule, time, page.next(), deadline));
                 }));
     }
 
-    private Future<ListParameters.ResultPage> changedKeys(ApiRequest request, KeySpan span, long time) {
+    private Future<ListParameters.ResultPage> changedKeys(
+            ApiRequest request, KeySpan span, long time, HistoryDeadline deadline) {
         ListParameters parameters = ListParameters.of(request.query(), LISTED_KEYS, LISTED_KEYS);
         Predicate<ListedKey> changed = item -> item.writtenAt() > time;
-        return service.list(request.caller(), span, parameters, service.timeoutMillis(request))
+        return service.list(request.caller(), span, parameters, deadline.millisLeft())
                 .map(page -> {
                     boolean large = page.items().stream()
                             .filter(changed)
@@ -101,11 +105,16 @@ public final class HistoryEndpoints {
     }
 
     private Future<ApiResponse> plan(
-            ApiRequest request, List<Bytes> keys, HistoryRule rule, Optional<Long> time, Optional<String> next) {
+            ApiRequest request,
+            List<Bytes> keys,
+            HistoryRule rule,
+            Optional<Long> time,
+            Optional<String> next,
+            HistoryDeadline deadline) {
         Map<Bytes, JsonObject> steps = new TreeMap<>();
         Future<Void> planned = FutureSequence.forEachInBatches(
                 keys,
-                key -> read(request, key, rule).map(history -> {
+                key -> read(request, key, rule, deadline).map(history -> {
                     KeyUndo.of(history, time).ifPresent(undo -> {
                         request.ticket().reserve((long) undo.undone().size() * ResultJson.BYTES_PER_OPERATION);
                         steps.put(key, HistoryJson.ofStep(key, undo, service.wallClock()));
@@ -132,8 +141,8 @@ public final class HistoryEndpoints {
         return ResultJson.instant(time);
     }
 
-    private Future<VersionList> read(ApiRequest request, Bytes key, HistoryRule rule) {
-        return service.readWithHistory(request.caller(), key, service.timeoutMillis(request))
+    private Future<VersionList> read(ApiRequest request, Bytes key, HistoryRule rule, HistoryDeadline deadline) {
+        return service.readWithHistory(request.caller(), key, deadline.millisLeft())
                 .map(row -> row.map(Row::state).orElseGet(PurgeWatermark.NONE::absentKeyState))
                 .map(state -> VersionList.of(state, rule, service.wallClock()));
     }

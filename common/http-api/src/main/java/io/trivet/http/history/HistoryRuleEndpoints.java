@@ -34,16 +34,15 @@ public final class HistoryRuleEndpoints {
 
     private final Backend backend;
     private final Scheduler scheduler;
-    private final HistoryRuleStore store;
 
     public HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
         this.backend = backend;
         this.scheduler = scheduler;
-        this.store = new HistoryRuleStore(backend.operations()::submit);
     }
 
     public Future<ApiResponse> list(ApiRequest request) {
-        return read().map(stored -> stored.rules().all().stream()
+        return read(new HistoryRuleStore(backend.operations()::submit))
+                .map(stored -> stored.rules().all().stream()
                         .filter(rule -> request.caller().user().read().covers(rule.prefix()))
                         .map(rule -> HistoryJson.ofRule(rule, scheduler.wallClockMillis()))
                         .toList())
@@ -58,8 +57,9 @@ public final class HistoryRuleEndpoints {
                 .get("for")
                 .map(text -> RequestFieldParser.parseDuration(
                         "for", text, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d"));
-        return requireNotShared(prefix, ProblemType.COMMAND_REFUSED)
-                .compose(own -> change(request, prefix, rules -> {
+        HistoryDeadline deadline = deadlineOfChange(request);
+        return requireNotShared(prefix, ProblemType.COMMAND_REFUSED, deadline)
+                .compose(own -> change(prefix, deadline, rules -> {
                     HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
                     return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
                 }))
@@ -69,7 +69,16 @@ public final class HistoryRuleEndpoints {
 
     public Future<ApiResponse> stop(ApiRequest request) {
         Bytes prefix = ownPrefix(request);
-        return change(request, prefix, rules -> rules.without(prefix)).map(ApiResponse.of(204));
+        return change(prefix, deadlineOfChange(request), rules -> rules.without(prefix))
+                .map(ApiResponse.of(204));
+    }
+
+    private HistoryDeadline deadlineOfChange(ApiRequest request) {
+        return deadlineIn(RequestFieldParser.timeoutMillis(request.query(), TIMEOUT_MILLIS));
+    }
+
+    HistoryDeadline deadlineIn(long millis) {
+        return new HistoryDeadline(scheduler, scheduler.nowMillis() + millis);
     }
 
     private static Bytes ownPrefix(ApiRequest request) {
@@ -84,12 +93,12 @@ public final class HistoryRuleEndpoints {
     }
 
     private Future<HistoryRules> change(
-            ApiRequest request, Bytes prefix, Function<HistoryRules, List<HistoryRule>> change) {
-        long timeoutMillis = RequestFieldParser.timeoutMillis(request.query(), TIMEOUT_MILLIS);
+            Bytes prefix, HistoryDeadline deadline, Function<HistoryRules, List<HistoryRule>> change) {
+        HistoryRuleStore store = storeUntil(deadline);
         int partitions =
                 ClusterLookup.requireMap(backend.cluster()).partitions().size();
         WatermarkUpdate update = new WatermarkUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions);
-        return read().compose(stored -> {
+        return read(store).compose(stored -> {
             Bytes other =
                     stored.rules().overlapping(prefix).map(HistoryRule::prefix).orElse(prefix);
             List<HistoryRule> rules = change.apply(stored.rules());
@@ -100,10 +109,12 @@ public final class HistoryRuleEndpoints {
             } else if (rules.size() > HistoryRules.MAX_RULES) {
                 throw refusal("A cluster has at most " + HistoryRules.MAX_RULES + " history rules", "Stop another.");
             }
-            return store.replace(stored, rules, update, timeoutMillis)
-                    .recover(cause -> Future.failedFuture(new ProblemException(
-                            ProblemType.OUTCOME_UNKNOWN,
-                            cause.getMessage() + " Only some keys may follow your change. Repeat the request.")));
+            return store.replace(stored, rules, update, deadline::millisLeft).recover(cause -> {
+                String reason = cause == HistoryDeadline.EXCEEDED ? "The request ran out of time." : cause.getMessage();
+                return Future.failedFuture(new ProblemException(
+                        ProblemType.OUTCOME_UNKNOWN,
+                        reason + " Only some keys may follow your change. Repeat the request."));
+            });
         });
     }
 
@@ -112,9 +123,10 @@ public final class HistoryRuleEndpoints {
     }
 
     /** Returns the rule for a key, or for all keys of a prefix. */
-    Future<HistoryRule> ruleFor(Bytes keys) {
-        return read().compose(
-                        stored -> requireNotShared(keys, ProblemType.NO_HISTORY).map(stored.rules()))
+    Future<HistoryRule> ruleFor(Bytes keys, HistoryDeadline deadline) {
+        return read(storeUntil(deadline))
+                .compose(stored ->
+                        requireNotShared(keys, ProblemType.NO_HISTORY, deadline).map(stored.rules()))
                 .map(rules -> rules.covering(keys)
                         .orElseThrow(() -> new ProblemException(
                                 ProblemType.NO_HISTORY,
@@ -129,14 +141,18 @@ public final class HistoryRuleEndpoints {
                 .orElse("An operator can record future changes with: trivet history keep " + folder);
     }
 
-    private Future<HistoryRuleStore.Stored> read() {
+    private HistoryRuleStore storeUntil(HistoryDeadline deadline) {
+        return new HistoryRuleStore(call -> backend.operations().submit(call.withTimeoutMillis(deadline.millisLeft())));
+    }
+
+    private Future<HistoryRuleStore.Stored> read(HistoryRuleStore store) {
         ClusterLookup.requireThirdVersion(backend.cluster(), "keep histories");
         return store.read().recover(OutcomeMapper::mapUnavailable);
     }
 
     /** A site would miss the versions that other sites have replaced between two pulls. */
-    private Future<Void> requireNotShared(Bytes keys, ProblemType refusal) {
-        return SiteAccess.records(backend)
+    private Future<Void> requireNotShared(Bytes keys, ProblemType refusal, HistoryDeadline deadline) {
+        return SiteAccess.records(backend, deadline.millisLeft())
                 .offer()
                 .recover(SiteAccess::unavailable)
                 .compose(stored -> {

@@ -26,7 +26,7 @@ public final class SiteAccess {
         return records(backend, TIMEOUT_MILLIS);
     }
 
-    static SiteRecords records(Backend backend, long timeoutMillis) {
+    public static SiteRecords records(Backend backend, long timeoutMillis) {
         return new SiteRecords(operation -> backend.operations().submit(operation.withTimeoutMillis(timeoutMillis)));
     }
 

@@ -49,7 +49,7 @@ final class UndoWorkload {
         Bytes prefix = Bytes.of(Arrays.copyOf(cluster.key(0).array(), 1));
         store.read()
                 .compose(stored -> store.replace(
-                        stored, stored.rules().with(prefix, versions, ageMillis), update, settings.patienceMillis()))
+                        stored, stored.rules().with(prefix, versions, ageMillis), update, settings::patienceMillis))
                 .onSuccess(rules -> {
                     cluster.trace().add(() -> gateway + " has enforced " + rules);
                     cluster.versions().onEnforced(rules.all().get(0));
