@@ -43,6 +43,18 @@ class CliUsageTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "undo a, --to, yesterday",
+        "undo a, --to, 2030-01-31T12:00:00",
+        "history keep a, --versions, 0",
+        "history keep a, --versions, 101"
+    })
+    void aMalformedHistoryOptionIsWrongUsage(String command, String option, String value) {
+        CliRun run = CliRun.of("http://127.0.0.1:1", "", new byte[0], String.join(" ", command, option, value));
+        assertTrue(run.exits(2).err().contains(option + " must be"), run.err());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"get", "server", "refill", "local", "users", "certs"})
     void theHelpListsEveryKindOfCommand(String command) {
         String help = CliRun.of("http://127.0.0.1:1", "", new byte[0], "--help").out();

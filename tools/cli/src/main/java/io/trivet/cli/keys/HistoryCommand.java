@@ -71,6 +71,9 @@ public final class HistoryCommand extends ClientCommand {
     }
 
     private int keep(String keys) {
+        if (count != null && (count < 1 || count > 100)) {
+            throw CliFailure.usage("--versions must be between 1 and 100. Nothing was changed.");
+        }
         var rule = client.admin().keepHistory(keys, count, retention);
         return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
     }

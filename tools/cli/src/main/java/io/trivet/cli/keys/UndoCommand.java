@@ -5,13 +5,17 @@ import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code trivet undo}. Its result is the plan, and the exit code says whether the plan was applied. */
 @Command(
@@ -38,6 +42,8 @@ public final class UndoCommand extends KeyCommands.OnKey {
     protected int run() {
         if (prefix && to == null) {
             throw CliFailure.usage("--prefix needs a time, such as --to 10m. Nothing was changed.");
+        } else if (to != null) {
+            requireTime(to);
         }
         warnOfMissingPrefix(streams, key, prefix);
         UndoPlan plan = client.planUndo(key, prefix, to).await();
@@ -52,6 +58,18 @@ public final class UndoCommand extends KeyCommands.OnKey {
         List<String> left = apply(plan.onlyWrites());
         left.forEach(changed -> streams.tell("Changed after the plan, so not undone: " + PrintableText.line(changed)));
         return left.isEmpty() ? 0 : CliFailure.CONDITION_FAILED;
+    }
+
+    private static void requireTime(String text) {
+        try {
+            if (text.contains(":")) {
+                OffsetDateTime.parse(text);
+            } else {
+                new DurationArgument().convert(text);
+            }
+        } catch (DateTimeParseException | TypeConversionException malformed) {
+            throw CliFailure.usage("--to must be a time such as 10m or 2030-01-31T12:00:00Z. Nothing was changed.");
+        }
     }
 
     static void warnOfMissingPrefix(StandardStreams streams, String key, boolean prefix) {
