@@ -2741,7 +2741,7 @@ components:
         by: { type: integer, format: int64, description: The amount of an increment. The default is 1. }
         min: { type: integer, format: int64, description: The lower limit of an increment }
         max: { type: integer, format: int64, description: The upper limit of an increment }
-        from: { type: integer, format: int64, description: A revert gets 412 unless the key has this fencing number }
+        from: { type: integer, format: int64, description: A revert gets 412 unless the key has this fencing number and a history rule }
         to: { type: integer, format: int64, description: 'The fencing number of the version that a revert restores, or 0 to delete' }
         version:
           type: integer
@@ -2833,7 +2833,7 @@ components:
         by: { type: integer, format: int64, description: The amount of an increment. The default is 1. }
         min: { type: integer, format: int64, description: The lower limit of an increment }
         max: { type: integer, format: int64, description: The upper limit of an increment }
-        from: { type: integer, format: int64, description: A revert gets 412 unless the key has this fencing number }
+        from: { type: integer, format: int64, description: A revert gets 412 unless the key has this fencing number and a history rule }
         to: { type: integer, format: int64, description: 'The fencing number of the version that a revert restores, or 0 to delete' }
     TransactionResults:
       description: One result for each operation, in the order of the request

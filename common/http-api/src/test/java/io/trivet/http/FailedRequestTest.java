@@ -92,6 +92,15 @@ class FailedRequestTest {
         assertTrue(read.size() <= 32, read::toString);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/batch", "/v1/txn"})
+    void aDeclinedRevertMentionsTheHistoryRule(String path) {
+        SERVER.put("/v1/kv/a", "1").is(201);
+        String revert = "{'operations':[{'op':'revert','key':'a','from':1,'to':0}]}".replace('\'', '"');
+        String response = SERVER.call("POST", path, revert).json().encode();
+        assertTrue(response.matches(".*precondition-failed.*has no history rule.*"), response);
+    }
+
     @Test
     void anUnsentWriteIsNotDone() {
         SERVER.workers.behavior = Behavior.UNREACHABLE;

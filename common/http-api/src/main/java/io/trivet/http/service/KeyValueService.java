@@ -142,7 +142,7 @@ public final class KeyValueService {
                 Author.UNKNOWN);
         return operations.apply(options.caller(), operation).map(result -> {
             options.audit().ifPresent(audit -> audit.setIdempotencyKey(result.id()));
-            return outcomes.requireWritten(result, options.id().isPresent());
+            return outcomes.requireWritten(action, result, options.id().isPresent());
         });
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.http.service;
 
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.routing.GatewayResult;
@@ -23,9 +24,16 @@ public final class OutcomeMapper {
     public static final String RETRY_LIMIT = " A later retry is refused, and so is a retry after 25 to 50 newer writes"
             + " of the same key. Then read the data to check.";
 
+    /** The leader's reply does not say which of these reasons applies. */
+    public static final String REVERT_DECLINED =
+            "has changed since the plan, has no history rule, is a lock, or can no longer get that version back";
+
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeMapper.class);
     private static final String OPERATION = "operation";
     private static final String SEE_CLUSTER = " If this persists, check /v1/cluster for workers that are down.";
+    private static final String CONDITION_FAILED =
+            "The condition does not hold: the key has changed (If-Match) or already exists (If-None-Match)."
+                    + " Nothing was changed. Read the key before you write again.";
     private static final String NO_QUORUM =
             "This node cannot reach a majority of the key's replicas, or their databases are down.";
 
@@ -36,10 +44,10 @@ public final class OutcomeMapper {
     }
 
     /** Throws a {@link ProblemException} unless the write was applied. */
-    WriteReceipt requireWritten(GatewayResult result, boolean clientChoseId) {
+    WriteReceipt requireWritten(Action action, GatewayResult result, boolean clientChoseId) {
         if (result instanceof GatewayResult.Done done) {
             if (done.reply().isDecline()) {
-                throw withOrigin(declined(done.reply()), done);
+                throw withOrigin(declined(action, done.reply()), done);
             }
             return new WriteReceipt(done.id(), done.worker(), names.nameOf(done.worker()), done.reply());
         }
@@ -88,15 +96,16 @@ public final class OutcomeMapper {
         return problem.withHeader(ApiHeaders.OPERATION, id.toString());
     }
 
-    private static ProblemException declined(WriteReply reply) {
+    private static ProblemException declined(Action action, WriteReply reply) {
         return switch (reply.kind()) {
             case ABSENT ->
                 new ProblemException(ProblemType.NO_SUCH_KEY, "The key does not exist. Nothing was changed.");
             case PRECONDITION_FAILED ->
                 withCurrentVersion(
                         ProblemType.PRECONDITION_FAILED,
-                        "The condition does not hold: the key has changed (If-Match) or already exists (If-None-Match)."
-                                + " Nothing was changed. Read the key before you write again.",
+                        action instanceof Action.Revert
+                                ? "The key " + REVERT_DECLINED + ". Nothing was changed. Plan the undo again."
+                                : CONDITION_FAILED,
                         reply);
             case VERSION_CONFLICT ->
                 withCurrentVersion(

@@ -123,11 +123,7 @@ public final class TransactionResponses {
                 failedWrite(
                         ProblemType.LIMIT_EXCEEDED, transaction, index, "would fall below 'min' or rise above 'max'");
             case REVERT_DECLINED ->
-                failedWrite(
-                        ProblemType.PRECONDITION_FAILED,
-                        transaction,
-                        index,
-                        "has changed since the plan, is a lock, or can no longer get that version back");
+                failedWrite(ProblemType.PRECONDITION_FAILED, transaction, index, OutcomeMapper.REVERT_DECLINED);
             case RESULT_TOO_LARGE ->
                 new ProblemException(
                         ProblemType.CONTENT_TOO_LARGE,
