@@ -144,6 +144,9 @@ public interface TrivetAdmin {
     /** Removes the rule for a prefix, so that its histories become unreadable. This call may take 30 s. */
     Future<@Nullable Void> stopHistory(String prefix);
 
-    /** Erases the earlier versions of a key, or of all keys with a prefix. A failure may leave some, so repeat it. */
-    Future<@Nullable Void> eraseHistory(String key, boolean isPrefix);
+    /**
+     * Erases the earlier versions of a key, or of all keys with a prefix. A failure may leave some, so repeat it.
+     * Returns whether any key had a history. If not, the name is wrong, or nothing was left to erase.
+     */
+    Future<Boolean> eraseHistory(String key, boolean isPrefix);
 }

@@ -420,8 +420,11 @@ paths:
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
       responses:
-        '204':
+        '200':
           description: The key has no earlier versions any more
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ErasedHistory' }
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
@@ -2653,6 +2656,10 @@ components:
       properties:
         id: { type: string, format: uuid }
         writes: { type: integer, description: 'The number of its writes, including deletes of absent keys' }
+    ErasedHistory:
+      type: object
+      properties:
+        had_history: { type: boolean, description: 'False if there was nothing to erase, as for a misspelt key. A retry may also get false.' }
     UndoPlan:
       type: object
       required: [steps]

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.StoredHistory;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.vertx.core.Future;
@@ -99,6 +101,16 @@ class FailedRequestTest {
         String revert = "{'operations':[{'op':'revert','key':'a','from':1,'to':0}]}".replace('\'', '"');
         String response = SERVER.call("POST", path, revert).json().encode();
         assertTrue(response.matches(".*precondition-failed.*has no history rule.*"), response);
+    }
+
+    @Test
+    void anEraseSaysWhetherItFoundAHistory() {
+        SERVER.put("/v1/kv/a", "1").is(201);
+        StoredHistory history = new StoredHistory(Bytes.utf8("secret"), KeyState.NEVER);
+        SERVER.workers.states.compute(Bytes.utf8("a"), (key, state) -> state.withHistory(history));
+        assertFalse(SERVER.delete("/v1/history/misspelt").is(200).json().getBoolean("had_history"));
+        assertTrue(SERVER.delete("/v1/history/a").is(200).json().getBoolean("had_history"));
+        assertFalse(SERVER.delete("/v1/history/a").is(200).json().getBoolean("had_history"));
     }
 
     @Test

@@ -229,7 +229,11 @@ class CliUndoIT {
         trivet("put ~/0 public").exits(0);
         trivet("delete ~/9").exits(0);
         assertTrue(trivet("history ~/9 -o json").out().contains("secret"));
-        trivet("history erase --prefix ~/").exits(0);
+        assertSays(trivet("history erase ~/misspelt").exits(0), "no history to erase");
+        assertSays(trivet("history erase --prefix ~/misspelt").exits(0), "no history to erase");
+        trivet("delete ~/8").exits(0);
+        assertTrue(trivet("history erase ~/8 -o json").json().getBoolean("had_history"));
+        assertTrue(trivet("history erase --prefix ~/ -o json").json().getBoolean("had_history"));
         assertFalse(trivet("history ~/9 -o json").out().contains("secret"));
         assertFalse(trivet("history ~/0 -o json").out().contains("secret"));
         assertEquals("public", trivet("get ~/0").out());

@@ -116,7 +116,7 @@ class UndoIT {
         SecuredNode node = SecuredNode.allOf(cluster).get(0);
         Waits.awaitThat(() -> node.read(SecuredNode.AUDIT_FILE)
                 .lines()
-                .anyMatch(line -> line.matches(".*\"user\".*/v1/history/.*app/ann/n.*\"status\":204.*")));
+                .anyMatch(line -> line.matches(".*\"user\".*/v1/history/.*app/ann/n.*\"status\":200.*")));
     }
 
     private void leaveLocksAlone() throws IOException {

@@ -20,6 +20,8 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Implements {@link TrivetAdmin}. */
 final class AdminRequests implements TrivetAdmin {
@@ -220,30 +222,31 @@ final class AdminRequests implements TrivetAdmin {
     }
 
     @Override
-    public Future<Void> eraseHistory(String key, boolean isPrefix) {
+    public Future<Boolean> eraseHistory(String key, boolean isPrefix) {
         OptionsCheck.require(!key.isEmpty(), isPrefix ? "prefix" : "key", "must not be empty");
         if (!isPrefix) {
-            RequestUri uri = new RequestUri("/v1/history/" + RequestUri.encode(key));
-            return command(new NodeRequest<>(HttpMethod.DELETE, uri, Kind.SLOW, response -> null));
+            return command(HttpMethod.DELETE, "/v1/history/" + RequestUri.encode(key), null)
+                    .map(json -> json.getBoolean("had_history"));
         }
         RequestUri list = new RequestUri("/v1/kv?deleted=true&limit=50").with("prefix", key);
         PagedRequest pages = new PagedRequest(dispatcher, null, "list", HttpMethod.GET, list);
-        return pages.from(null, WriteCertainty.ofRepeatable(), page -> {
+        Set<Boolean> results = ConcurrentHashMap.newKeySet();
+        Future<Void> erased = pages.from(null, WriteCertainty.ofRepeatable(), page -> {
             JsonArray keys = page.getJsonArray("deleted", new JsonArray());
             page.getJsonArray("keys").forEach(entry -> keys.add(((JsonObject) entry).getString("key")));
-            var erasures = keys.stream().map(each -> eraseHistory((String) each, false));
-            return Future.join(erasures.toList())
-                    .recover(cause -> Future.failedFuture(
-                            cause instanceof NotDoneException refused
-                                            && !refused.type().endsWith("not-allowed")
-                                    ? new OutcomeUnknownException(
-                                            refused.type(),
-                                            "Some histories may be erased, so repeat the call. One key failed with: "
-                                                    + refused.getMessage(),
-                                            refused.problem(),
-                                            null)
-                                    : cause));
+            var erasures =
+                    keys.stream().map(each -> eraseHistory((String) each, false).map(results::add));
+            return Future.join(erasures.toList()).recover(AdminRequests::erasedInPart);
         });
+        return erased.map(all -> results.contains(true));
+    }
+
+    private static <T> Future<T> erasedInPart(Throwable cause) {
+        if (cause instanceof NotDoneException refused && !refused.type().endsWith("not-allowed")) {
+            String text = "Some histories may be erased, so repeat the call. One key failed with: ";
+            throw new OutcomeUnknownException(refused.type(), text + refused.getMessage(), refused.problem(), null);
+        }
+        return Future.failedFuture(cause);
     }
 
     private Future<JsonObject> status(RequestUri uri) {

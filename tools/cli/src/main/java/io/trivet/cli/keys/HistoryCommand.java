@@ -85,9 +85,12 @@ public final class HistoryCommand extends ClientCommand {
 
     private int erase(String key) {
         UndoCommand.warnOfMissingPrefix(streams, key, prefix);
-        client.admin().eraseHistory(key, prefix).await();
+        boolean hadHistory = client.admin().eraseHistory(key, prefix).await();
+        if (!hadHistory) {
+            streams.tell("Warning: there was no history to erase. Check the spelling, unless you erased it before.");
+        }
         return done(
-                JsonObject.of("erased", key),
+                JsonObject.of("erased", key, "had_history", hadHistory),
                 (prefix ? "The keys in '" + key + "' have" : "The key '" + key + "' has")
                         + " no earlier version now. Present values stay, and backups or the WAL may have copies.");
     }
