@@ -2,17 +2,21 @@ package io.trivet.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TrivetException;
+import io.trivet.api.UndoPlan;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -62,6 +66,30 @@ class BatchRetryTest extends ScriptedClientFixture {
         assertEquals(
                 "skipped",
                 assertInstanceOf(NotDoneException.class, failures.get(1)).type());
+    }
+
+    @Test
+    void aFailedUndoIsUnknownOnlyIfAKeyMayBeWritten() {
+        JsonObject full = failed(507, "disk-full");
+        JsonObject changed = failed(412, "precondition-failed");
+        var allChanged = results(Collections.nCopies(250, changed).toArray());
+        var allWritten = results(Collections.nCopies(250, DELETED).toArray());
+        assertThrows(NotDoneException.class, () -> undo(2, node(results(changed, full))));
+        assertThrows(NotDoneException.class, () -> undo(251, node(allChanged, results(full))));
+        assertThrows(OutcomeUnknownException.class, () -> undo(2, node(results(full, DELETED))));
+        assertThrows(OutcomeUnknownException.class, () -> undo(251, node(allWritten, results(full))));
+        assertThrows(OutcomeUnknownException.class, () -> undo(1, node(ScriptedNode.DISCONNECT, results(full))));
+    }
+
+    private void undo(int keys, ScriptedNode node) {
+        List<UndoPlan.Step> steps = IntStream.range(0, keys)
+                .mapToObj(i ->
+                        new UndoPlan.Step("k" + i, "delete", Optional.empty(), 1, 0, Instant.EPOCH, Optional.empty()))
+                .toList();
+        var onlyThisNode = new TrivetClientOptions(options).addAddress(node.url());
+        TrivetClient.create(vertx, onlyThisNode)
+                .undo(new UndoPlan(Optional.empty(), steps, false, List.of()), done -> {})
+                .await();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.trivet.client.impl;
 
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyHistory;
+import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
 import io.trivet.api.WriteOptions;
@@ -120,12 +121,19 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
         BatchBuilder batch = new BatchBuilder(dispatcher, abortedBy);
         all.subList(start, end).forEach(revert -> batch.addWrite(revert, new WriteOptions(), result -> result));
         return batch.execute().compose(failures -> {
+            long notDone = failures.values().stream()
+                    .filter(NotDoneException.class::isInstance)
+                    .count();
+            boolean nothingChanged = left.size() + notDone == end;
             failures.forEach((index, failure) -> {
-                if (!(failure instanceof ConditionFailedException)) {
+                if (failure instanceof ConditionFailedException) {
+                    left.add(all.get(start + index).getString("key"));
+                } else if (nothingChanged) {
+                    throw failure;
+                } else {
                     String message = "The undo may be done in part. One key failed with: " + failure.getMessage();
                     throw new OutcomeUnknownException(failure.type(), message, failure.problem(), null);
                 }
-                left.add(all.get(start + index).getString("key"));
             });
             progress.accept(end);
             return end == all.size() ? Future.succeededFuture(left) : sendBatches(all, end, left, progress);
