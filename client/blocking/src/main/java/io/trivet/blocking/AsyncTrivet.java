@@ -1,10 +1,12 @@
 package io.trivet.blocking;
 
+import io.trivet.api.KeyHistory;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
+import io.trivet.api.UndoPlan;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.impl.KeyUpdate;
@@ -196,5 +198,20 @@ public final class AsyncTrivet {
     /** Returns one page of the keys that start with the prefix, in byte order. */
     public CompletableFuture<KeyPage> list(String prefix, ListOptions options) {
         return calls.page(prefix, options).toFuture();
+    }
+
+    /** Reads a key's versions as {@link Trivet#history} does. */
+    public CompletableFuture<KeyHistory> history(String key) {
+        return calls.history(key).toFuture();
+    }
+
+    /** Plans an undo as {@link Trivet#planUndo} does. */
+    public CompletableFuture<UndoPlan> planUndo(String key, boolean isPrefix, @Nullable String to) {
+        return calls.planUndo(key, isPrefix, to).toFuture();
+    }
+
+    /** Applies a plan as {@link Trivet#undo} does. */
+    public CompletableFuture<List<String>> undo(UndoPlan plan) {
+        return calls.undo(plan).toFuture();
     }
 }

@@ -1,11 +1,13 @@
 package io.trivet.blocking;
 
+import io.trivet.api.KeyHistory;
 import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
 import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.api.TransactionResult;
+import io.trivet.api.UndoPlan;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.Transaction;
@@ -14,6 +16,7 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,6 +105,18 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
 
     PendingCall<KeyPage> page(String prefix, ListOptions options) {
         return runtime.start("list", prefix, client -> client.list(prefix, options));
+    }
+
+    PendingCall<KeyHistory> history(String key) {
+        return runtime.start("history", key, client -> client.history(key));
+    }
+
+    PendingCall<UndoPlan> planUndo(String key, boolean isPrefix, @Nullable String to) {
+        return runtime.start("plan-undo", key, client -> client.planUndo(key, isPrefix, to));
+    }
+
+    PendingCall<List<String>> undo(UndoPlan plan) {
+        return runtime.start("undo", "", client -> client.undo(plan, done -> {}));
     }
 
     PendingCall<Long> count(String prefix, @Nullable String start, @Nullable String end) {

@@ -253,18 +253,17 @@ public final class Trivet implements AutoCloseable {
 
     /** Reads a key's versions. The call fails with the type {@code no-history} unless a history rule covers the key. */
     public KeyHistory history(String key) {
-        return runtime.start("history", key, client -> client.history(key)).await();
+        return calls.history(key).await();
     }
 
     /** Plans the undo of a key or prefix to an ISO time, to a time ago such as "10m", or with null by one version. */
     public UndoPlan planUndo(String key, boolean isPrefix, @Nullable String to) {
-        return runtime.await("plan-undo", key, runtime.client().planUndo(key, isPrefix, to));
+        return calls.planUndo(key, isPrefix, to).await();
     }
 
     /** Applies a plan. A key that has changed since fails an atomic plan. Other plans skip and return such keys. */
     public List<String> undo(UndoPlan plan) {
-        return runtime.start("undo", "", client -> client.undo(plan, done -> {}))
-                .await();
+        return calls.undo(plan).await();
     }
 
     /** Returns an empty batch, which sends many operations in few requests. */

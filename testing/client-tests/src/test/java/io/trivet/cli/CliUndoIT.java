@@ -10,6 +10,7 @@ import io.trivet.api.KeyHistory;
 import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.UndoPlan;
+import io.trivet.blocking.AsyncTrivet;
 import io.trivet.blocking.Trivet;
 import io.trivet.client.Batch;
 import io.trivet.client.TrivetClient;
@@ -202,6 +203,20 @@ class CliUndoIT {
             KeyHistory.Version present =
                     blocking.history(prefix + "limit").versions().get(0);
             assertEquals("30", present.entry().orElseThrow().text());
+        }
+    }
+
+    @Test
+    void theAsyncClientUndoesAChange() {
+        trivet("put ~/limit 0").exits(0);
+        try (Trivet blocking = Trivet.builder(cluster.url("w1"))
+                .timeout(Duration.ofSeconds(30))
+                .build()) {
+            AsyncTrivet async = blocking.async();
+            UndoPlan plan = async.planUndo(prefix + "limit", false, null).join();
+            assertEquals(List.of(), async.undo(plan).join());
+            KeyHistory history = async.history(prefix + "limit").join();
+            assertEquals("10", history.versions().get(0).entry().orElseThrow().text());
         }
     }
 
