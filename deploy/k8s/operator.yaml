@@ -609,7 +609,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.2.0-SNAPSHOT"
+          image: "trivet:1.2.0"
           imagePullPolicy: IfNotPresent
           args:
             - operator

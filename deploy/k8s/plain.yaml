@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "b863cb51-c6f1-3227-8b6a-b1797052176e"
+        trivet.io/spec-hash: "5bdb42dc-f3e7-333a-ad4f-96fde88bd7d9"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
@@ -197,7 +197,7 @@ spec:
               optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.2.0-SNAPSHOT"
+        image: "trivet:1.2.0"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:
