@@ -80,8 +80,9 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     public Future<Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
         Query query = new Query(KeySpan.of(Bytes.EMPTY, after), limit, values, MAX_PAGE_BYTES, false, timeoutMillis);
         return answers(worker)
-                .map(yes ->
-                        worker == EMPTY_WORKER ? new Page(List.of(), false) : page(items(query).toList(), query));
+                .map(yes -> worker == EMPTY_WORKER
+                        ? new Page(List.of(), false)
+                        : page(items(query).toList(), query));
     }
 
     /** Each partition takes two steps, and partition 2 has no leader. */

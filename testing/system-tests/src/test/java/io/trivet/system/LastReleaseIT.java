@@ -1,6 +1,5 @@
 package io.trivet.system;
 
-import io.trivet.system.upgrade.FillerKeys;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +19,7 @@ import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.load.UnretriedLoad;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.support.ProgressLog;
+import io.trivet.system.upgrade.FillerKeys;
 import io.trivet.system.upgrade.MixedLoad;
 import io.trivet.system.upgrade.NewFeatures;
 import io.trivet.system.upgrade.RollingUpgrade;

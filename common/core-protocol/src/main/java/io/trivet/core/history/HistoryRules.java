@@ -43,9 +43,7 @@ public record HistoryRules(long version, List<HistoryRule> all) {
     }
 
     public Optional<HistoryRule> overlapping(Bytes prefix) {
-        return all.stream()
-                .filter(rule -> rule.prefix().overlaps(prefix))
-                .findFirst();
+        return all.stream().filter(rule -> rule.prefix().overlaps(prefix)).findFirst();
     }
 
     public List<HistoryRule> without(Bytes prefix) {

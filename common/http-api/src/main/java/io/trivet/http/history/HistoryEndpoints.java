@@ -87,17 +87,19 @@ public final class HistoryEndpoints {
         KeySpan span = ListParameters.span(query).andDeletedKeys();
         request.caller().requireList(span.prefix());
         return rules.ruleFor(span.prefix(), deadline)
-                .compose(rule -> changedKeys(request, span, time.get(), deadline).compose(page -> {
-                    List<Bytes> keys = page.items().stream().map(ListedKey::key).toList();
-                    // The list has given up the request's turn, so the reads need a new one.
-                    int weight = ClusterCalls.MAX_LIGHT_OPERATIONS + 1 + keys.size();
-                    return service.calls()
-                            .withOperations(
-                                    request.caller(),
-                                    weight,
-                                    deadline.millisLeft(),
-                                    () -> plan(request, keys, rule, time, page.next(), deadline));
-                }));
+                .compose(rule -> changedKeys(request, span, time.get(), deadline)
+                        .compose(page -> {
+                            List<Bytes> keys =
+                                    page.items().stream().map(ListedKey::key).toList();
+                            // The list has given up the request's turn, so the reads need a new one.
+                            int weight = ClusterCalls.MAX_LIGHT_OPERATIONS + 1 + keys.size();
+                            return service.calls()
+                                    .withOperations(
+                                            request.caller(),
+                                            weight,
+                                            deadline.millisLeft(),
+                                            () -> plan(request, keys, rule, time, page.next(), deadline));
+                        }));
     }
 
     private Future<ListParameters.ResultPage> changedKeys(

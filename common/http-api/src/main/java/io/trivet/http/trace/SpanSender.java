@@ -51,9 +51,8 @@ final class SpanSender {
     /** Returns the id of the trace, if the sampler has chosen the request. */
     Optional<String> send(FinishedRequest request, FinishedRequest.Timing timing) {
         long clockOffset = Clock.getDefault().now() - System.nanoTime();
-        Context caller = sdk.getPropagators()
-                .getTextMapPropagator()
-                .extract(Context.root(), timing.headers(), MultiMap::get);
+        Context caller =
+                sdk.getPropagators().getTextMapPropagator().extract(Context.root(), timing.headers(), MultiMap::get);
         String name = timing.method() + " " + request.route();
         Span span = start(name, SpanKind.SERVER, caller, clockOffset + timing.startNanos());
         if (!span.isRecording()) {

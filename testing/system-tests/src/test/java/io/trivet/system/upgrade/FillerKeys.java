@@ -1,13 +1,15 @@
 package io.trivet.system.upgrade;
 
-import java.util.stream.IntStream;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.client.Batch;
-import io.trivet.api.KeyValue;
-import io.trivet.api.KeyPage;
-import java.util.Map;
 import io.trivet.client.TrivetClient;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.Map;
+import java.util.stream.IntStream;
+
 /** Small keys that only make the databases large. {@code -Dkeys=1000000} sets their number. */
 public final class FillerKeys {
 
