@@ -2414,7 +2414,7 @@ components:
               partitions: { type: integer }
               next: { type: string, description: Absent after the last step }
     NotFinalized:
-      description: The feature needs `trivet upgrade finalize`. This release sends it only for a scrub.
+      description: The feature needs `trivet upgrade finalize`. This release sends it for scrubs and histories.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
