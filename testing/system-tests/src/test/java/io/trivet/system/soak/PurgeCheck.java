@@ -18,7 +18,7 @@ public final class PurgeCheck {
 
     private final Map<String, Instant> deletedAt = new HashMap<>();
 
-    /** Adds the deleted keys of a round, checks those of all rounds, and returns a summary. */
+    /** Adds the deleted keys of a round, checks those that have become due, and returns a summary. */
     String verify(List<String> deletedKeys, DatabaseChecker databases, List<String> workers) {
         Instant now = Instant.now();
         deletedKeys.forEach(key -> deletedAt.put(key, now));
@@ -34,6 +34,8 @@ public final class PurgeCheck {
         long overdue = due.stream().filter(left::contains).count();
         String summary = "%,d of %,d deleted keys with a history are purged, and %,d of %,d due keys are left"
                 .formatted(deletedAt.size() - left.size(), deletedAt.size(), overdue, due.size());
+        // Each key is judged once. Otherwise the early purges could hide that purging has stopped.
+        due.forEach(deletedAt::remove);
         // A sweep during a fault purges nothing, so some partitions are late. A replica may also miss a purge.
         assertTrue(2 * overdue <= due.size(), summary);
         return summary;
