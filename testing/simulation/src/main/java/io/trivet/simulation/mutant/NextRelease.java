@@ -52,7 +52,11 @@ public final class NextRelease {
             .replace(
                     "return read(in, in.readByte(ROW_FLAGS | HAS_TRANSACTIONS));",
                     "int flags = in.readByte(64); if (flags == 64) { in.readString(); return read(in); }"
-                            + " return read(in, flags);");
+                            + " return read(in, flags);")
+            // The row within an intent has the new field too.
+            .replace(
+                    "int flags = in.readByte(ROW_FLAGS);",
+                    "int flags = in.readByte(64); if (flags == 64) { in.readString(); flags = in.readByte(); }");
 
     private NextRelease() {}
 
