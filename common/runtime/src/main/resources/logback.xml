@@ -13,6 +13,8 @@
   <logger name="com.hazelcast" level="ERROR"/>
   <!-- These errors are also thrown as exceptions. -->
   <logger name="com.hazelcast.instance.AddressPicker" level="OFF"/>
+  <!-- This one fails if a process leaves just after it has joined, as "trivet refill" does. A later use creates the proxy. -->
+  <logger name="com.hazelcast.spi.impl.proxyservice.impl.operations.PostJoinProxyOperation" level="OFF"/>
   <!-- These warnings are about nodes that went away. The affected requests report their own timeouts. -->
   <logger name="io.vertx.core.eventbus.impl.clustered" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
