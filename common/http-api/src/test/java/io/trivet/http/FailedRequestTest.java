@@ -104,16 +104,6 @@ class FailedRequestTest {
     }
 
     @Test
-    void anEraseSaysWhetherItFoundAHistory() {
-        SERVER.put("/v1/kv/a", "1").is(201);
-        StoredHistory history = new StoredHistory(Bytes.utf8("secret"), KeyState.NEVER);
-        SERVER.workers.states.compute(Bytes.utf8("a"), (key, state) -> state.withHistory(history));
-        assertFalse(SERVER.delete("/v1/history/misspelt").is(200).json().getBoolean("had_history"));
-        assertTrue(SERVER.delete("/v1/history/a").is(200).json().getBoolean("had_history"));
-        assertFalse(SERVER.delete("/v1/history/a").is(200).json().getBoolean("had_history"));
-    }
-
-    @Test
     void anUnsentWriteIsNotDone() {
         SERVER.workers.behavior = Behavior.UNREACHABLE;
         RawHttpResponse response = SERVER.put("/v1/kv/a?timeout=200ms", "1").problem(503, "unavailable");

@@ -248,6 +248,7 @@ class CliUndoIT {
         assertSays(trivet("history erase --prefix ~/misspelt").exits(0), "no history to erase");
         trivet("delete ~/8").exits(0);
         assertTrue(trivet("history erase ~/8 -o json").json().getBoolean("had_history"));
+        assertSays(trivet("history erase ~/8").exits(0), "no history to erase");
         assertTrue(trivet("history erase --prefix ~/ -o json").json().getBoolean("had_history"));
         assertFalse(trivet("history ~/9 -o json").out().contains("secret"));
         assertFalse(trivet("history ~/0 -o json").out().contains("secret"));

@@ -123,7 +123,7 @@ public record Operation(
             public static final long TO_ABSENT = 0;
         }
 
-        /** Removes all earlier versions from the key's history. */
+        /** Removes all earlier versions from the key's history. The reply's counter is their number. */
         record Erase() implements Operation.Action {}
 
         /** Changes the lock that is stored in the key. The client chooses a new lease id for each acquisition. */

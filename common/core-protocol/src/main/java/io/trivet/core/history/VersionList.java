@@ -25,7 +25,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
     public static VersionList of(KeyState state, HistoryRule rule, long wallClockMillis) {
         List<HistoryEntry> entries = new ArrayList<>();
         if (!state.history().isEmpty()) {
-            entries.addAll(new ByteReader(state.history().bytes().array()).readList(1, HistoryEntry::read));
+            entries.addAll(decode(state.history()));
             // Only the row has the present value, and the effect of later touches.
             entries.add(entries.remove(entries.size() - 1).withState(state));
         }
@@ -35,6 +35,15 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         return new VersionList(
                 rule,
                 entries.isEmpty() ? List.of(HistoryEntry.withoutAuthor(HistoryEntry.Kind.EARLIER, state)) : entries);
+    }
+
+    /** Counts the stored versions before the present one, even if they have aged or their rule is gone. */
+    public static int countEarlier(StoredHistory history) {
+        return history.isEmpty() ? 0 : decode(history).size() - 1;
+    }
+
+    private static List<HistoryEntry> decode(StoredHistory history) {
+        return new ByteReader(history.bytes().array()).readList(1, HistoryEntry::read);
     }
 
     /** An undo must not push out the version that it restores. Otherwise an interrupted undo could not be repeated. */

@@ -58,18 +58,11 @@ public final class HistoryEndpoints {
                 .map(history -> ApiResponse.json(200, HistoryJson.ofHistory(key, history, service.wallClock())));
     }
 
-    /** Erases even if the read finds no history, because a write may come in between. */
     public Future<ApiResponse> erase(ApiRequest request) {
         Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
-        Operation.Action erase = new Operation.Action.Erase();
-        KeyValueService.WriteOptions options = service.writeOptions(request);
-        options.audit().ifPresent(audit -> audit.describeWrite(key, erase, options.id()));
-        request.caller().require(key, erase);
-        HistoryDeadline deadline = rules.deadlineIn(options.timeoutMillis());
-        return service.readWithHistory(request.caller(), key, deadline.millisLeft())
-                .map(row -> row.isPresent() && !row.get().state().history().isEmpty())
-                .compose(found -> service.write(key, erase, options.withTimeoutMillis(deadline.millisLeft()))
-                        .map(ApiResponse.json(200, JsonObject.of("had_history", found))));
+        return service.write(key, new Operation.Action.Erase(), request)
+                .map(receipt -> receipt.reply().counter() > 0)
+                .map(found -> ApiResponse.json(200, JsonObject.of("had_history", found)));
     }
 
     public Future<ApiResponse> plan(ApiRequest request) {

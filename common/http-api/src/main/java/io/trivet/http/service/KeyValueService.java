@@ -72,10 +72,6 @@ public final class KeyValueService {
         public WriteOptions withCondition(Precondition other) {
             return new WriteOptions(caller, audit, other, timeoutMillis, id);
         }
-
-        public WriteOptions withTimeoutMillis(long millis) {
-            return new WriteOptions(caller, audit, condition, millis, id);
-        }
     }
 
     /** Returns a service for one request, whose operations take this way instead. */
@@ -176,7 +172,6 @@ public final class KeyValueService {
 
     /** The caller must already have checked the key or its prefix. The row may be a tombstone. */
     public Future<Optional<Row>> readWithHistory(Caller caller, Bytes key, long timeoutMillis) {
-        ClusterLookup.requireThirdVersion(backend.cluster(), "keep histories");
         GatewayRequest operation =
                 GatewayRequest.of(key, Action.Get.WITH_HISTORY).withTimeoutMillis(timeoutMillis);
         return operations

@@ -150,8 +150,9 @@ public final class WriteBatchApplier {
         if (state.history().isEmpty() && !mayBeDuplicate) {
             return new OperationOutcome.Done(reply(Kind.TOUCHED, 0));
         }
+        int erased = VersionList.countEarlier(state.history());
         changeHistory(VersionList::erased);
-        return record(operation, reply(Kind.TOUCHED, 0));
+        return record(operation, reply(Kind.TOUCHED, erased));
     }
 
     /** Repeating a merge changes nothing, so the row need not remember it. */
