@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.data.StoredHistory;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.vertx.core.Future;
