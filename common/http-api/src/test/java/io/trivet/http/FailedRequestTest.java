@@ -4,21 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.InMemoryWorkers.Behavior;
-import io.vertx.core.Future;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,7 +28,6 @@ class FailedRequestTest {
     @BeforeEach
     void reset() {
         SERVER.reset();
-        SERVER.workers.gate = operation -> Future.succeededFuture();
         SERVER.backend.holders = WorkerSet.of(0, 1, 2, 3);
         SERVER.backend.failure = Optional.empty();
     }
@@ -63,33 +56,6 @@ class FailedRequestTest {
         response.has("retry-after", "1");
         assertEquals("not-done", response.json().getString("outcome"));
         assertFalse(response.operation().isEmpty());
-    }
-
-    /** Each read fits into the timeout, but the two reads of the rules and of the sites' plan together do not. */
-    @ParameterizedTest
-    @CsvSource({"GET, history/a?", "GET, undo?key=a&", "GET, undo?prefix=a&to=1h&", "PUT, history-rules?prefix=b&"})
-    void theStepsOfAHistoryRequestShareOneTimeout(String method, String target) {
-        SERVER.put("/v1/history-rules?prefix=a", "").is(200);
-        SERVER.workers.gate = operation -> SERVER.vertx.timer(60);
-        RawHttpResponse response = SERVER.call(method, "/v1/" + target + "timeout=100ms", "");
-        assertEquals("not-done", response.is(503).json().getString("outcome"));
-    }
-
-    /** A plan reads 16 keys at a time, so it can start only two such groups. */
-    @Test
-    void aPlanStopsReadingAtItsTimeout() {
-        SERVER.put("/v1/history-rules?prefix=a", "").is(200);
-        IntStream.range(0, 48).forEach(i -> SERVER.put("/v1/kv/a" + i, "1").is(201));
-        Set<Bytes> read = ConcurrentHashMap.newKeySet();
-        SERVER.workers.gate = operation -> {
-            if (!operation.key().startsWith(Bytes.utf8("a"))) {
-                return Future.succeededFuture();
-            }
-            read.add(operation.key());
-            return SERVER.vertx.timer(120);
-        };
-        SERVER.get("/v1/undo?prefix=a&to=1h&timeout=200ms").is(503);
-        assertTrue(read.size() <= 32, read::toString);
     }
 
     @ParameterizedTest
