@@ -105,7 +105,7 @@ class DiskLimitIT {
 
         assertTrue(
                 expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
-        expect(204, "DELETE", api + "history/config/token?timeout=30s", "");
+        expect(200, "DELETE", api + "history/config/token?timeout=30s", "");
         assertFalse(
                 expect(200, "GET", api + "history/config/token?timeout=30s", "").contains("secret"));
         expect(204, "DELETE", api + "history-rules?prefix=config/", "");
