@@ -36,12 +36,14 @@ final class RestorePolicy {
 
     /** Whether so many workers remember later commits that the lineage check must reach one of them. */
     static boolean isDetectable(SimCluster cluster, SimWorker worker, SimNodeRow backup) {
-        if (backup.map.isEmpty()) {
-            return false;
-        }
-        WorkerSet others = backup.map.get().workersWithReplicas().without(worker.number());
+        return backup.map.isPresent() && isDetectable(cluster, worker, backup.map.get(), backup.commits);
+    }
+
+    /** A starting worker may get a newer map than that of its backup, and then asks other workers. */
+    static boolean isDetectable(SimCluster cluster, SimWorker worker, ClusterMap map, long commits) {
+        WorkerSet others = map.workersWithReplicas().without(worker.number());
         long informed = others.stream()
-                .filter(other -> hasSeenLaterCommit(cluster.worker(other), worker.identity(), backup.commits))
+                .filter(other -> hasSeenLaterCommit(cluster.worker(other), worker.identity(), commits))
                 .count();
         return informed > others.size() - RestoredDatabaseCheck.requiredReports(others.size());
     }

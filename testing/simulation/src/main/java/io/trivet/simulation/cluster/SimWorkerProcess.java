@@ -115,7 +115,7 @@ public final class SimWorkerProcess {
         }
         RestoredDatabaseCheck.Verdict verdict = RestoredDatabaseCheck.checkAtStart(own, responses, others);
         if (verdict instanceof RestoredDatabaseCheck.Verdict.Serve) {
-            serve();
+            serveUnlessUndetectable(own);
         } else if (node.database().node().incarnation != own.incarnation()) {
             // Another process started on this database during the check and has replaced this one.
             exit();
@@ -123,6 +123,17 @@ public final class SimWorkerProcess {
             cluster.trace().add(() -> node + " fails the lineage check: " + rejected.reason());
             time.kill();
             node.startAsNew();
+        }
+    }
+
+    /** The check for restored databases has a known limit. Beyond it, the operator must refill the worker. */
+    private void serveUnlessUndetectable(DatabaseLineage own) {
+        if (node.wasRestored() && !RestorePolicy.isDetectable(cluster, node, map.orElseThrow(), own.commitCount())) {
+            cluster.counters().undetectableRestores++;
+            time.kill();
+            node.startAsNew();
+        } else {
+            serve();
         }
     }
 
