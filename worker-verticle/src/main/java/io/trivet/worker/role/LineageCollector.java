@@ -30,6 +30,9 @@ final class LineageCollector {
     /** Three heartbeats, to learn the newest map. The map in an old backup may list no other workers. */
     static final long MAP_WAIT_MILLIS = 1_500;
 
+    /** How long a majority's approval waits for the others. Any of them may be the only one that knows better. */
+    private static final long LATE_RESPONSE_MILLIS = 1_000;
+
     private final Supplier<DatabaseLineage> ownLineage;
     private final RpcEndpoint endpoint;
     private final Scheduler scheduler;
@@ -39,6 +42,7 @@ final class LineageCollector {
     private final Map<Integer, Optional<DatabaseLineage>> responses = new TreeMap<>();
     private final Promise<Void> result = Promise.promise();
     private final long mayBeAloneAt;
+    private long approvedAt = Long.MAX_VALUE;
 
     /**
      * @param ownLineage the lineage as last announced, so that reports about the current run never exceed it
@@ -117,10 +121,19 @@ final class LineageCollector {
         RestoredDatabaseCheck.Verdict verdict =
                 RestoredDatabaseCheck.checkAtStart(ownLineage.get(), seen, others.size());
         if (verdict instanceof RestoredDatabaseCheck.Verdict.Serve) {
-            result.tryComplete();
+            approvedAt = Math.min(approvedAt, scheduler.nowMillis());
+            boolean waitedEnough = scheduler.nowMillis() - approvedAt >= LATE_RESPONSE_MILLIS;
+            if (waitedEnough || others.stream().noneMatch(this::mayStillRespond)) {
+                result.tryComplete();
+            }
         } else if (verdict instanceof RestoredDatabaseCheck.Verdict.Mismatch rejection) {
             result.tryFail(new RejectedException(rejection.reason()));
         }
+    }
+
+    private boolean mayStillRespond(WorkerInfo other) {
+        return !responses.containsKey(other.number())
+                && directory.mainAddress(other.identity()).isPresent();
     }
 
     /** The worker must not serve under its database's identity. */

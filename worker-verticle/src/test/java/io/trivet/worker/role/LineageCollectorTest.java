@@ -1,5 +1,6 @@
 package io.trivet.worker.role;
 
+import io.vertx.core.Promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -40,10 +41,14 @@ final class LineageCollectorTest {
     private Set<UUID> declaredLost = Set.of();
 
     private void addWorker(int number, Optional<DatabaseLineage> seen) {
+        addWorker(number, Future.succeededFuture(seen));
+    }
+
+    private void addWorker(int number, Future<Optional<DatabaseLineage>> seen) {
         InMemoryNode other = network.addNode("w" + number, 40_000L * number);
         other.openEndpoint("main", (from, request) -> {
             assertEquals(new RpcRequest.GetLineage(OWN.identity()), request);
-            return Future.succeededFuture(new RpcResponse.Lineage(seen));
+            return seen.map(RpcResponse.Lineage::new);
         });
         addresses.put(MembershipSamples.identity(number), other.address("main"));
     }
@@ -146,6 +151,28 @@ final class LineageCollectorTest {
         addWorker(2, Optional.empty());
         network.advance(1_000);
         assertTrue(result.succeeded());
+    }
+
+    @Test
+    void rejectsIfOnlyTheSlowerWorkerSawMoreCommits() {
+        Promise<Optional<DatabaseLineage>> late = Promise.promise();
+        addWorker(1, Optional.empty());
+        addWorker(2, late.future());
+        Future<Void> result = startCheck();
+        network.advance(700);
+
+        late.complete(Optional.of(MembershipSamples.lineage(0, 4, 150)));
+        network.advance(100);
+
+        assertInstanceOf(LineageCollector.RejectedException.class, result.cause());
+    }
+
+    @Test
+    void passesIfOneWorkerHasAnAddressButNeverResponds() {
+        addWorker(1, Optional.empty());
+        addWorker(2, Promise.<Optional<DatabaseLineage>>promise().future());
+
+        assertTrue(runCheck().succeeded());
     }
 
     @Test
