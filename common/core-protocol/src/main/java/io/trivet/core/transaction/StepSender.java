@@ -22,6 +22,7 @@ import java.util.function.Function;
 /** Sends the steps of one transaction through the gateway, all under one id and one deadline. */
 final class StepSender {
     private static final int GROUP_BYTES = 1 << 20;
+    private static final long LATE_ABORT_MILLIS = 1_000;
 
     private final Gateway gateway;
     private final TransactionRequest request;
@@ -30,6 +31,7 @@ final class StepSender {
     private final Author author;
     private final Map<Bytes, Integer> storedSizes = new HashMap<>();
     private Optional<OperationId> id;
+    private long minTimeoutMillis = 1;
 
     /** No leader has served a step. */
     static final class UnservedException extends RuntimeException {
@@ -70,7 +72,7 @@ final class StepSender {
                 step,
                 Precondition.NONE,
                 request.fingerprint(),
-                Math.max(1, deadlineMillis - gateway.nowMillis()),
+                Math.max(minTimeoutMillis, deadlineMillis - gateway.nowMillis()),
                 id,
                 request.timeline(),
                 author);
@@ -150,6 +152,13 @@ final class StepSender {
     /** Call this only while no commit can have arrived. */
     void dropOwnId() {
         id = id.filter(any -> hasClientId);
+    }
+
+    /** Gives an abort time to arrive after the deadline. No attempt starts then, so the client does not wait longer. */
+    void allowLateAbort() {
+        if (!hasTimeLeft()) {
+            minTimeoutMillis = LATE_ABORT_MILLIS;
+        }
     }
 
     boolean hasTimeLeft() {

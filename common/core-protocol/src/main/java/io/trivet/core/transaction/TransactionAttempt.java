@@ -82,7 +82,10 @@ final class TransactionAttempt {
             // The other intents name the anchor's intent, so they cannot exist before it is chosen (T3).
             return observeOtherKeys(Optional.of(nameAt(anchor)))
                     // An abort frees the claimed keys before their patience ends.
-                    .onFailure(unserved -> decide(Optional.empty()))
+                    .onFailure(unserved -> {
+                        steps.allowLateAbort();
+                        decide(Optional.empty());
+                    })
                     .compose(this::decide);
         });
     }
