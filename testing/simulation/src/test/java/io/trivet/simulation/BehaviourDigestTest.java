@@ -23,6 +23,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("945d915f812b3b8c", digest("--seeds", "15", "--transactions"));
+        assertEquals("cdbc55961cf1e6ec", digest("--seeds", "15", "--transactions"));
     }
 }

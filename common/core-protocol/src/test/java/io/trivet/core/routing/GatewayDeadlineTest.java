@@ -12,7 +12,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.StepReply.Observed;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.transaction.TransactionDriver;
+import io.trivet.core.transaction.TransactionOutcome;
+import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.core.transaction.TransactionRequest.StoredLimit;
 import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests deadlines, overload and operations that get no response. */
@@ -35,6 +47,24 @@ class GatewayDeadlineTest {
         fixture.gateway.submit(GET.withTimeoutMillis(ATTEMPT_TIMEOUT));
         fixture.advance(ATTEMPT_TIMEOUT / 2);
         fixture.last().assertIs(1, true, true);
+    }
+
+    @Test
+    void aTransactionThatTimesOutStillHasTimeForItsAbort() {
+        List<Item> puts = List.of(new Item(Bytes.utf8("a"), PUT.action()), new Item(Bytes.utf8("b"), PUT.action()));
+        Future<TransactionOutcome> result = TransactionDriver.run(
+                fixture.gateway,
+                new TransactionRequest(
+                        List.of(), puts, 0, StoredLimit.NONE, 0, 100, Optional.empty(), RequestTimeline.NONE, ""));
+        RowStamp intent = CREATED.etag();
+        fixture.last().answer(new Observed(0, Observed.NO_FAILURE, 0, Optional.empty(), intent, Optional.of(CREATED)));
+
+        fixture.advance(100);
+
+        assertTrue(result.isComplete());
+        OperationRequest abort = fixture.last().message();
+        assertEquals(TransactionStep.Decide.abort(intent), abort.operation().action());
+        assertTrue(abort.deadlineMillis() > fixture.scheduler.nowMillis() + ATTEMPT_TIMEOUT);
     }
 
     @Test
