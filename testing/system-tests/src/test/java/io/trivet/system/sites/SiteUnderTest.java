@@ -1,11 +1,10 @@
 package io.trivet.system.sites;
 
 import io.trivet.api.CausalSession;
-import io.trivet.api.KeyPage;
-import io.trivet.api.ListOptions;
 import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.backup.ShellRun;
@@ -159,13 +158,7 @@ public final class SiteUnderTest implements AutoCloseable {
 
     public Map<String, String> values(String prefix) {
         Map<String, String> values = new TreeMap<>();
-        ListOptions options = new ListOptions().setValues(true).setLimit(1_000);
-        KeyPage page;
-        do {
-            page = client.list(prefix, options).await();
-            page.entries().forEach(entry -> values.put(entry.key(), entry.text()));
-            page.next().ifPresent(options::setAfter);
-        } while (page.next().isPresent());
+        KeyListing.forEach(client, prefix, entry -> values.put(entry.key(), entry.text()));
         return values;
     }
 

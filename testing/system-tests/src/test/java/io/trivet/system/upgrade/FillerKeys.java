@@ -2,12 +2,11 @@ package io.trivet.system.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.api.KeyPage;
-import io.trivet.api.KeyValue;
-import io.trivet.api.ListOptions;
 import io.trivet.client.Batch;
 import io.trivet.client.TrivetClient;
+import io.trivet.core.listing.KeyListing;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** Small keys that only make the databases large. {@code -Dkeys=1000000} sets their number. */
@@ -28,18 +27,13 @@ public final class FillerKeys {
     }
 
     public static void assertComplete(TrivetClient client) {
-        int found = 0;
-        ListOptions options = new ListOptions().setLimit(KEYS_PER_REQUEST);
-        do {
-            KeyPage page = client.list(PREFIX, options).await();
-            for (KeyValue entry : page.entries()) {
-                assertEquals(key(found), entry.key());
-                assertEquals(value(found), entry.text());
-                found++;
-            }
-            options.setAfter(page.next().orElse(null));
-        } while (options.getAfter() != null);
-        assertEquals(COUNT, found);
+        AtomicInteger found = new AtomicInteger();
+        KeyListing.forEach(client, PREFIX, entry -> {
+            int number = found.getAndIncrement();
+            assertEquals(key(number), entry.key());
+            assertEquals(value(number), entry.text());
+        });
+        assertEquals(COUNT, found.get());
     }
 
     private static String key(int number) {

@@ -2,12 +2,11 @@ package io.trivet.system.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.api.KeyPage;
 import io.trivet.api.KeyValue;
-import io.trivet.api.ListOptions;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Batch;
 import io.trivet.client.TrivetClient;
+import io.trivet.core.listing.KeyListing;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,12 +59,7 @@ public final class StoredKeys {
 
     private static List<KeyValue> read(TrivetClient client) {
         List<KeyValue> all = new ArrayList<>();
-        ListOptions options = new ListOptions().setLimit(COUNT);
-        do {
-            KeyPage page = client.list(PREFIX, options).await();
-            all.addAll(page.entries());
-            options.setAfter(page.next().orElse(null));
-        } while (options.getAfter() != null);
+        KeyListing.forEach(client, PREFIX, all::add);
         return all;
     }
 }
