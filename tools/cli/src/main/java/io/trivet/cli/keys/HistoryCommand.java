@@ -7,6 +7,7 @@ import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.EntryFormat;
+import io.trivet.core.history.HistoryRule;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Iterator;
@@ -71,8 +72,9 @@ public final class HistoryCommand extends ClientCommand {
     }
 
     private int keep(String keys) {
-        if (count != null && (count < 1 || count > 100)) {
-            throw CliFailure.usage("--versions must be between 1 and 100. Nothing was changed.");
+        if (count != null && (count < 1 || count > HistoryRule.MAX_VERSIONS)) {
+            throw CliFailure.usage(
+                    "--versions must be between 1 and " + HistoryRule.MAX_VERSIONS + ". Nothing was changed.");
         }
         var rule = client.admin().keepHistory(keys, count, retention);
         return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
