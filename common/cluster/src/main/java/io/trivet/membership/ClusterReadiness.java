@@ -18,7 +18,7 @@ final class ClusterReadiness {
         }
         return newestMap
                 .map(map -> missingQuorumReason(nodeList, map, self))
-                .orElse(Optional.of("there is no cluster map yet"));
+                .orElse(Optional.of("this node has no cluster map yet"));
     }
 
     /**

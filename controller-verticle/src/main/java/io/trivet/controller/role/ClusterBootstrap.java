@@ -60,7 +60,7 @@ public final class ClusterBootstrap {
     Optional<String> missingVoters() {
         List<String> missing = new ArrayList<>(settings.mapVoters());
         discovery.workers().forEach(worker -> missing.remove(worker.name()));
-        return missing.isEmpty() ? Optional.empty() : Optional.of("waiting for " + String.join(", ", missing));
+        return missing.isEmpty() ? Optional.empty() : Optional.of("it is waiting for " + String.join(", ", missing));
     }
 
     /** Why there is no map yet, as a message for the operator. */
