@@ -1,6 +1,5 @@
 package io.trivet.worker.role;
 
-import io.vertx.core.Promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -19,6 +18,7 @@ import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
