@@ -4,12 +4,12 @@ import io.trivet.api.CausalSession;
 import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
-import io.trivet.core.listing.KeyListing;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.backup.ShellRun;
 import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.support.PrefixPages;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -158,7 +158,7 @@ public final class SiteUnderTest implements AutoCloseable {
 
     public Map<String, String> values(String prefix) {
         Map<String, String> values = new TreeMap<>();
-        KeyListing.forEach(client, prefix, entry -> values.put(entry.key(), entry.text()));
+        PrefixPages.forEach(client, prefix, entry -> values.put(entry.key(), entry.text()));
         return values;
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.client.Batch;
 import io.trivet.client.TrivetClient;
-import io.trivet.core.listing.KeyListing;
+import io.trivet.system.support.PrefixPages;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -28,7 +28,7 @@ public final class FillerKeys {
 
     public static void assertComplete(TrivetClient client) {
         AtomicInteger found = new AtomicInteger();
-        KeyListing.forEach(client, PREFIX, entry -> {
+        PrefixPages.forEach(client, PREFIX, entry -> {
             int number = found.getAndIncrement();
             assertEquals(key(number), entry.key());
             assertEquals(value(number), entry.text());

@@ -6,7 +6,7 @@ import io.trivet.api.KeyValue;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Batch;
 import io.trivet.client.TrivetClient;
-import io.trivet.core.listing.KeyListing;
+import io.trivet.system.support.PrefixPages;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ public final class StoredKeys {
 
     private static List<KeyValue> read(TrivetClient client) {
         List<KeyValue> all = new ArrayList<>();
-        KeyListing.forEach(client, PREFIX, all::add);
+        PrefixPages.forEach(client, PREFIX, all::add);
         return all;
     }
 }

@@ -7,8 +7,8 @@ import io.trivet.client.TrivetClient;
 import java.util.function.Consumer;
 
 /** Lists all keys of a prefix with their values, one page at a time. */
-public final class KeyListing {
-    private KeyListing() {}
+public final class PrefixPages {
+    private PrefixPages() {}
 
     public static void forEach(TrivetClient client, String prefix, Consumer<KeyValue> action) {
         ListOptions options = new ListOptions().setLimit(1_000);
