@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Asks other workers at startup for the lineage that they last saw of this worker's database. It stops once {@link
- * RestoredDatabaseCheck} has a verdict.
+ * Asks other workers at startup for the lineage that they last saw of this worker's database. {@link
+ * RestoredDatabaseCheck} judges their responses.
  *
  * <p>Workers without replicas are not asked. They may have been down for months without harm.
  */
@@ -30,7 +30,7 @@ final class LineageCollector {
     /** Three heartbeats, to learn the newest map. The map in an old backup may list no other workers. */
     static final long MAP_WAIT_MILLIS = 1_500;
 
-    /** How long a majority's approval waits for the others. Any of them may be the only one that knows better. */
+    /** How long a majority's approval waits for the others. Perhaps only they have seen a later state. */
     private static final long LATE_RESPONSE_MILLIS = 1_000;
 
     private final Supplier<DatabaseLineage> ownLineage;
