@@ -70,9 +70,10 @@ final class SeedCampaign {
     private String progress(long end) {
         double rate = total.runs / elapsedSeconds();
         double left = Math.min(limitSeconds - elapsedSeconds(), (end - firstSeed - total.runs) / rate);
+        String timeLeft = total.runs == 0 ? "?" : formatDuration(Math.max(0, left));
         return String.format(
                 "  %d seeds, %.0f/s, %s elapsed, %s to go, %d violations",
-                total.runs, rate, formatDuration(elapsedSeconds()), formatDuration(Math.max(0, left)), violations);
+                total.runs, rate, formatDuration(elapsedSeconds()), timeLeft, violations);
     }
 
     private void printSummary() {
