@@ -30,8 +30,8 @@ import picocli.CommandLine.ScopeType;
                 same disk and are measured in turn. The report shows the median of the rounds. All processes and \
                 their data are removed afterwards.
 
-                Without options, all workloads run except mix. That takes about 55 minutes without Consul.
-        """, footer = """
+                Without options, all workloads run except mix. That takes about 55 minutes \
+                without Consul.%n""", footer = """
                 %nRequires Linux and wrk. The programs etcd and consul are left out unless they are on the PATH.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
 final class BenchmarkOptions {
