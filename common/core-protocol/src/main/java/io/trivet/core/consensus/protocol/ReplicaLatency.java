@@ -19,11 +19,15 @@ public final class ReplicaLatency {
     /** A slower response comes from a replica that was frozen, and says nothing about load. */
     private static final long MAX_SAMPLE_MILLIS = 4_000;
 
+    /** A replica also counts as frozen if it is silent for this long, while another one keeps answering. */
+    private static final long MAX_SILENCE_MILLIS = 1_000;
+
     private final Scheduler scheduler;
     private final Supplier<RoundTrips> roundTrips;
-    private final Map<Integer, long[]> responses = new HashMap<>();
+    private final Map<Integer, Responder> responders = new HashMap<>();
     private Window current = new Window(Long.MIN_VALUE / 2);
     private Window previous = current;
+    private long lastAnsweredRequestSentAt = Long.MIN_VALUE;
     private long lastWriteSentAt;
     private long writeWaitStart;
     private boolean awaitsWrite;
@@ -37,6 +41,12 @@ public final class ReplicaLatency {
         Window(long start) {
             this.start = start;
         }
+    }
+
+    private static final class Responder {
+        private long responses;
+        private long answeredAt = Long.MIN_VALUE;
+        private long resumedAt = Long.MIN_VALUE;
     }
 
     public ReplicaLatency(Scheduler scheduler, Supplier<RoundTrips> roundTrips) {
@@ -59,8 +69,10 @@ public final class ReplicaLatency {
 
     private void record(int worker, ReplicaRequest request, long sentAt) {
         long now = advance();
-        responses.computeIfAbsent(worker, first -> new long[1])[0]++;
-        if (isScan(request) || now - sentAt >= MAX_SAMPLE_MILLIS) {
+        Responder responder = responders.computeIfAbsent(worker, first -> new Responder());
+        noteResponse(responder, sentAt, now);
+        boolean wasFrozen = sentAt < responder.resumedAt || now - sentAt >= MAX_SAMPLE_MILLIS;
+        if (isScan(request) || wasFrozen) {
             return;
         }
         // Distance is not load.
@@ -73,9 +85,19 @@ public final class ReplicaLatency {
         }
     }
 
+    private void noteResponse(Responder responder, long sentAt, long now) {
+        long silentSince = Math.max(sentAt, responder.answeredAt);
+        if (lastAnsweredRequestSentAt >= silentSince + MAX_SILENCE_MILLIS) {
+            responder.resumedAt = now;
+        }
+        responder.responses++;
+        responder.answeredAt = now;
+        lastAnsweredRequestSentAt = Math.max(lastAnsweredRequestSentAt, sentAt);
+    }
+
     /** Returns a number that grows with each response of this worker. */
     public long responsesFrom(int worker) {
-        return responses.containsKey(worker) ? responses.get(worker)[0] : 0;
+        return responders.containsKey(worker) ? responders.get(worker).responses : 0;
     }
 
     /** Returns the time within which a healthy replica responds at the current load. It is 0 on an idle cluster. */

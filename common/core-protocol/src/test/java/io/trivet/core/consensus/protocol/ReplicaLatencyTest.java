@@ -46,6 +46,31 @@ class ReplicaLatencyTest {
     }
 
     @Test
+    void ignoresTheBacklogOfAReplicaThatWasPausedBriefly() {
+        for (long untilResume = 3_000; untilResume > 0; untilResume -= 100) {
+            write(1, untilResume);
+            write(2, 2);
+            scheduler.advance(100);
+        }
+        assertEquals(10, latency.expectedMillis());
+
+        write(1, 300);
+        scheduler.advance(300);
+        assertTrue(latency.expectedMillis() > 10, "its later responses count again");
+    }
+
+    @Test
+    void aStallOfAllReplicasCountsAsLoad() {
+        for (long untilResume = 3_000; untilResume > 0; untilResume -= 100) {
+            write(1, untilResume);
+            write(2, untilResume);
+            scheduler.advance(100);
+        }
+
+        assertEquals(2_000, latency.expectedMillis());
+    }
+
+    @Test
     void aLaneWithoutRequestsKnowsThatTheDisksAreSlow() {
         roundTrips = new RoundTrips(Map.of(), 600);
 
