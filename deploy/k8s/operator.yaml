@@ -609,7 +609,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.2.0"
+          image: "trivet:1.3.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
             - operator

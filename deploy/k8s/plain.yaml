@@ -197,7 +197,7 @@ spec:
               optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.2.0"
+        image: "trivet:1.3.0-SNAPSHOT"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:
