@@ -20,8 +20,11 @@ public record Release(String name, int lowest, int highest) {
     /** The cluster version that brings the formats of release 1.2. */
     public static final int THIRD_CLUSTER_VERSION = 3;
 
+    /** The cluster version that brings the formats of release 1.3. */
+    public static final int FOURTH_CLUSTER_VERSION = 4;
+
     public static final Release OWN = new Release(
-            Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "unpackaged"), 2, 3);
+            Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "unpackaged"), 3, 4);
 
     /** The release of a node that has sent no heartbeat. */
     public static final Release UNKNOWN = new Release("", NO_CLUSTER, NO_CLUSTER);
