@@ -3,6 +3,7 @@ package io.trivet.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.FixedValues;
@@ -43,14 +44,14 @@ class SkippedUpgradeIT extends VertxRunFixture {
     void aWorkerRefusesTheVersionFromAnotherNodeAndFromItsDatabase() throws Exception {
         ClusterConnection controller = connectAsController();
         try {
-            long timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> announceFirstVersion(controller));
-            assertWorkerExits("1.1.0");
+            long timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> announceSecondVersion(controller));
+            assertWorkerExits("1.2.0");
             assertEquals("true", query("select (map is null and cluster_version = 0)::text from node"));
             vertx.cancelTimer(timer);
 
-            query("update node set cluster_version = 1, release = '1.0.0' returning release");
+            query("update node set cluster_version = 2, release = '1.1.0' returning release");
             String before = query(STATE);
-            assertWorkerExits("1.0.0");
+            assertWorkerExits("1.1.0");
             assertEquals(before, query(STATE));
         } finally {
             Waits.await("leaving the cluster", LIMIT, controller.stop());
@@ -66,10 +67,12 @@ class SkippedUpgradeIT extends VertxRunFixture {
         return connection;
     }
 
-    private static void announceFirstVersion(ClusterConnection controller) {
-        Heartbeat.Header header = new Heartbeat.Header(
-                "c1", new Release("1.1.0", 1, 2), Optional.of(Heartbeat.Cluster.of(FixedValues.FIRST_MAP)));
-        controller.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(FixedValues.FIRST_MAP)));
+    private static void announceSecondVersion(ClusterConnection controller) {
+        ClusterMap map =
+                FixedValues.FIRST_MAP.nextVersion().raiseClusterVersion(2).build();
+        Heartbeat.Header header =
+                new Heartbeat.Header("c1", new Release("1.2.0", 2, 3), Optional.of(Heartbeat.Cluster.of(map)));
+        controller.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map)));
         controller.publish(EventBusAddresses.HEARTBEATS, HeartbeatCodec.encode(header));
     }
 
@@ -78,7 +81,7 @@ class SkippedUpgradeIT extends VertxRunFixture {
         Process worker = processes.get(processes.size() - 1);
         assertTrue(worker.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), this::logs);
         assertEquals(3, worker.exitValue(), this::logs);
-        String reason = "but the cluster has version 1 and runs Trivet " + clusterRelease + ". No data was changed.";
+        String reason = "but the cluster has version 2 and runs Trivet " + clusterRelease + ". No data was changed.";
         assertTrue(log("w1").contains(reason), this::logs);
         assertTrue(log("w1").contains("run 'trivet upgrade finalize'"), this::logs);
     }

@@ -109,15 +109,12 @@ class LastReleaseIT {
         steps.refuseFinalization("w2");
         checkOldFeatures();
         features.assertServed();
-        features.awaitScrub(409);
-        features.assertHistoriesRefused();
-        assertTrue(next.trivet(cluster, "w1", "top").contains("Not counted: w2 runs Trivet 1.1.0"));
+        features.awaitScrub();
         checkFencingNumbers();
         addUser(next, "during", "--cluster");
         steps.upgrade("c1", "w2", "w3");
 
         steps.finalizeUpgrade(VERSION);
-        features.awaitScrub(200);
         features.assertUndoServed(eu.client());
         steps.refusePreviousRelease("w2", VERSION, "");
         steps.refusePreviousRelease("c1", VERSION, "");

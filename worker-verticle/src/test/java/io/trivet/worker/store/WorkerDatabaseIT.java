@@ -234,7 +234,7 @@ class WorkerDatabaseIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, 7.0.0, cannot be undone", "1, 1.1.0, trivet upgrade finalize"})
+    @CsvSource({"1000, 7.0.0, cannot be undone", "2, 1.2.0, trivet upgrade finalize"})
     void rejectsAnotherClusterVersionAndChangesNothing(int version, String release, String advice) {
         await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
         database.sql("update node set cluster_version = %d, release = '%s'".formatted(version, release));

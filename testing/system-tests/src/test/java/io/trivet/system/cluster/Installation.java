@@ -24,8 +24,8 @@ public record Installation(Path directory) {
     /** Long enough to restore a million keys. */
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(8);
 
-    /** Release 1.1.0. */
-    private static final String RELEASED_COMMIT = "228891f3";
+    /** Release 1.2.0. */
+    private static final String RELEASED_COMMIT = "20af0c5b";
 
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
 

@@ -50,26 +50,13 @@ public record NewFeatures(UnretriedCalls calls, NodeUnderTest node, NodeUnderTes
         assertTrue(calls.expect(409, node, "POST /v1/txn " + DECREMENT).text().contains("limit-exceeded"));
     }
 
-    /** Expects 409 before the finalization, and 200 after it. */
-    public void awaitScrub(int status) {
+    public void awaitScrub() {
         TimedWait.until(
-                "waiting for a scrub to get " + status,
+                "waiting for a scrub",
                 Duration.ofSeconds(60),
                 () -> Optional.of(calls.send(node, "POST /v1/scrub"))
-                        .filter(response -> response.status() != status)
+                        .filter(response -> response.status() != 200)
                         .map(response -> response.text()));
-    }
-
-    public void assertHistoriesRefused() {
-        for (String request : List.of(
-                "PUT /v1/history-rules?prefix=kept/",
-                "GET /v1/history/kept/a",
-                "DELETE /v1/history/kept/a",
-                "GET /v1/undo?key=kept/a",
-                "GET /v1/kv?prefix=kept/&deleted=true",
-                "POST /v1/txn {'operations':[{'op':'revert','key':'kept/a','from':1,'to':0}]}")) {
-            assertTrue(calls.expect(409, node, request).text().contains("upgrade-not-finalized"), request);
-        }
     }
 
     /** Brings back a value that the previous release has written. */
