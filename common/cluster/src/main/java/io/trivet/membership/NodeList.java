@@ -8,7 +8,6 @@ import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.Heartbeat;
-import io.trivet.transport.message.SessionId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -39,7 +38,7 @@ public final class NodeList implements WorkerHealth {
     private final LongSupplier clock;
     private final long silentAfterMillis;
     private final Consumer<NodeInfo> onNodeLeft;
-    private final Map<String, NodeInfo> byProcess = new TreeMap<>();
+    private final Map<String, NodeInfo> bySession = new TreeMap<>();
     private volatile Snapshot snapshot = new Snapshot(List.of());
     private volatile RoundTrips roundTrips = RoundTrips.NONE;
     private volatile WorkerSet foundSlow = WorkerSet.empty();
@@ -161,14 +160,14 @@ public final class NodeList implements WorkerHealth {
 
     /** Every node hears every other node, so an ordinary heartbeat must not make this node sort all of them. */
     public void onHeartbeat(Heartbeat heartbeat) {
-        SessionId session = SessionId.parse(heartbeat.node().session());
-        Optional<NodeInfo> known = Optional.ofNullable(byProcess.get(session.process()));
+        String session = heartbeat.node().session();
+        Optional<NodeInfo> known = Optional.ofNullable(bySession.get(session));
         long now = clock.getAsLong();
         if (now < nextExpiryCheck
                 && known.isPresent()
                 && keepsItsPlace(known.get().heartbeat(), heartbeat)) {
             NodeInfo updated = known.get().withHeartbeat(heartbeat, now);
-            byProcess.put(session.process(), updated);
+            bySession.put(session, updated);
             snapshot = snapshot.with(updated);
         } else {
             nextExpiryCheck = now + EXPIRY_CHECK_MILLIS;
@@ -186,47 +185,42 @@ public final class NodeList implements WorkerHealth {
         return heartbeat.lineage().map(DatabaseLineage::incarnation).orElse(0L);
     }
 
-    private void record(SessionId session, Optional<NodeInfo> known, Heartbeat heartbeat, long now) {
-        Optional<SessionId> last = known.map(node -> SessionId.parse(node.session()));
-        if (last.isEmpty()) {
+    private void record(String session, Optional<NodeInfo> known, Heartbeat heartbeat, long now) {
+        if (known.isEmpty()) {
             add(session, new NodeInfo(heartbeat, now, now));
-        } else if (session.equals(last.get())) {
-            byProcess.put(session.process(), known.get().withHeartbeat(heartbeat, now));
-        } else if (session.compareTo(last.get()) > 0) {
-            add(session, new NodeInfo(heartbeat, now, now));
-            onNodeLeft.accept(known.get());
+        } else {
+            bySession.put(session, known.get().withHeartbeat(heartbeat, now));
         }
-        // A late heartbeat of an older session matches no branch and is ignored.
-        snapshot = new Snapshot(byProcess.values());
+        snapshot = new Snapshot(bySession.values());
     }
 
     /** Marks a node as silent at once. Its next heartbeat, if any, makes it live again. */
     public void markExited(String session) {
         snapshot.bySession(session).filter(node -> !isSilent(node)).ifPresent(node -> {
             NodeInfo silent = node.withLastSeen(clock.getAsLong() - silentAfterMillis - 1);
-            byProcess.put(SessionId.parse(session).process(), silent);
-            snapshot = new Snapshot(byProcess.values());
+            bySession.put(session, silent);
+            snapshot = new Snapshot(bySession.values());
             onNodeLeft.accept(silent);
         });
     }
 
-    private void add(SessionId session, NodeInfo node) {
+    private void add(String session, NodeInfo node) {
         dropOthers(session, former -> isSupersededBy(former, node));
-        if (byProcess.size() < MAX_NODES || byProcess.containsKey(session.process())) {
-            byProcess.put(session.process(), node);
+        if (bySession.size() < MAX_NODES) {
+            bySession.put(session, node);
         }
     }
 
-    /** Removes the matching nodes, except for the process of the given session. */
-    private void dropOthers(SessionId session, Predicate<NodeInfo> filter) {
+    /** Removes the matching nodes, except for the given session. */
+    private void dropOthers(String session, Predicate<NodeInfo> filter) {
         // Collect values, not entries: a TreeMap may reuse a removed entry for its successor.
-        List<NodeInfo> dropped = byProcess.entrySet().stream()
-                .filter(entry -> !entry.getKey().equals(session.process()))
+        List<NodeInfo> dropped = bySession.entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(session))
                 .map(Map.Entry::getValue)
                 .filter(filter)
                 .toList();
         for (NodeInfo node : dropped) {
-            byProcess.remove(SessionId.parse(node.session()).process());
+            bySession.remove(node.session());
             onNodeLeft.accept(node);
         }
     }

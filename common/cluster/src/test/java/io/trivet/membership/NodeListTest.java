@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 
 final class NodeListTest {
     private static final String A1 = "aaaaaaaaaaaa-1";
-    private static final String A2 = "aaaaaaaaaaaa-2";
-    private static final String A10 = "aaaaaaaaaaaa-10";
     private static final String B1 = "bbbbbbbbbbbb-1";
     private static final String C1 = "cccccccccccc-1";
     private static final String D1 = "dddddddddddd-1";
@@ -130,23 +128,6 @@ final class NodeListTest {
     }
 
     @Test
-    void aNewSessionReplacesTheOldOne() {
-        nodeList.onHeartbeat(worker("w3", A2, 3));
-        nodeList.onHeartbeat(worker("w3", A10, 3));
-        assertEquals(List.of("-" + A2), events);
-        assertEquals(A10, nodeList.liveWorker(3).orElseThrow().session());
-        assertEquals(1, nodeList.snapshot().nodes().size());
-    }
-
-    @Test
-    void ignoresALateHeartbeatOfAnOldSession() {
-        nodeList.onHeartbeat(worker("w3", A2, 3));
-        nodeList.onHeartbeat(worker("w3", A1, 3));
-        assertEquals(List.of(), events);
-        assertEquals(A2, nodeList.liveWorker(3).orElseThrow().session());
-    }
-
-    @Test
     void aRestartedNodeReplacesTheSilentNodeWithItsName() {
         nodeList.onHeartbeat(worker("w3", A1, 3));
         now += 2_001;
@@ -221,12 +202,5 @@ final class NodeListTest {
         assertEquals(2, nodeList.snapshot().nodes().size());
         assertEquals(A1, nodeList.snapshot().byName("w3").orElseThrow().session());
         assertEquals(Optional.empty(), nodeList.snapshot().byName("w5"));
-    }
-
-    @Test
-    void anUnknownSessionFormatCountsAsASeparateProcess() {
-        nodeList.onHeartbeat(worker("w3", "strange", 3));
-        nodeList.onHeartbeat(worker("w4", "stranger", 4));
-        assertEquals(2, nodeList.snapshot().nodes().size());
     }
 }

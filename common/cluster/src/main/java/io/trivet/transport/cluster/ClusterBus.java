@@ -20,7 +20,6 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.net.ConnectException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +43,6 @@ final class ClusterBus {
     private final AddressBook book = new AddressBook(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     private final RememberingClusterManager manager;
     private final Promise<Void> introduced = Promise.promise();
-    private final Set<String> lookups = new HashSet<>();
     private volatile ClusterNetwork.Listener listener;
     private volatile Set<String> listed = Set.of();
     private volatile Optional<Context> context = Optional.empty();
@@ -159,9 +157,8 @@ final class ClusterBus {
         return bus.consumer(EventBusAddresses.GREETINGS, this::onGreeting).completion();
     }
 
-    /** Release 1.1 sends empty messages to look up its routes. */
     private void deliver(MessageRoutes.Inbox inbox, Message<Object> message) {
-        if (message.body() instanceof Buffer body && (body.length() == 0 || inbox.offer(body))) {
+        if (message.body() instanceof Buffer body && inbox.offer(body)) {
             environment.counters().received().increment();
         } else {
             environment.counters().dropped().increment();
@@ -218,14 +215,9 @@ final class ClusterBus {
         });
     }
 
-    /** Release 1.1 has its port only in Hazelcast's maps. A failed lookup is repeated with the next member list. */
     private void learnRoute(String session, Member member) {
-        if (book.busOf(session).isEmpty() && lookups.add(session)) {
-            HazelcastConfigFactory.busOf(member)
-                    .map(Future::succeededFuture)
-                    .orElseGet(() -> manager.lookUp(session))
-                    .onSuccess(bus -> book.add(session, bus))
-                    .onComplete(done -> lookups.remove(session));
+        if (book.busOf(session).isEmpty()) {
+            HazelcastConfigFactory.busOf(member).ifPresent(bus -> book.add(session, bus));
         }
     }
 

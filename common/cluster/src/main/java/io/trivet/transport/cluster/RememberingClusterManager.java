@@ -1,6 +1,5 @@
 package io.trivet.transport.cluster;
 
-import io.trivet.settings.HostPort;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -61,12 +60,6 @@ final class RememberingClusterManager implements ClusterManager {
                     (info, address) -> stored.add(Future.future(done -> manager.addRegistration(address, info, done))));
             return Future.all(stored);
         });
-    }
-
-    /** Asks Hazelcast where the event bus of another session listens. */
-    Future<HostPort> lookUp(String other) {
-        return Future.<NodeInfo>future(found -> hazelcast.orElseThrow().getNodeInfo(other, found))
-                .map(info -> new HostPort(info.host(), info.port()));
     }
 
     private void clearCache() {

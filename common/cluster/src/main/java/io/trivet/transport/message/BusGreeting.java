@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Tells other nodes where the event bus of a session listens. Release 1.1 has no consumer for it.
+ * Tells other nodes where the event bus of a session listens.
  *
  * @param cluster the id in the sender's cluster map, if it has one
  */

@@ -135,7 +135,6 @@ final class ClusterConnectionIT {
         awaitInCluster(() -> one.memberCount() == 2 && two.memberCount() == 2);
     }
 
-    /** Nodes of release 1.1 look for the addresses there. */
     @Test
     void registersItsAddressesInHazelcastButDoesNotNeedThem() throws Exception {
         ClusterConnection sender = connection(0, new RecordingListener());

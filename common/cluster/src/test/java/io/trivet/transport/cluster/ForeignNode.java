@@ -77,7 +77,7 @@ public final class ForeignNode {
         Config config = HazelcastConfigFactory.create(
                 settings,
                 AdvertisedAddress.resolve(settings.host()),
-                SessionId.ofNewProcess(new SecureRandom()).toString(),
+                SessionId.ofNewProcess(new SecureRandom()),
                 NodeDiscoveryIT.FIRST_ATTEMPT,
                 1);
         if (tls.isEmpty()) {

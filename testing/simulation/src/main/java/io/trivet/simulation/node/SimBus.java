@@ -52,8 +52,7 @@ final class SimBus {
     final class Port implements ClusterNetwork {
         private final int machine;
         private final SimScheduler time;
-        private final String session =
-                SessionId.ofNewProcess(random.generator()).toString();
+        private final String session = SessionId.ofNewProcess(random.generator());
         private final String prefix;
         private final Map<String, Handler<Buffer>> handlers = new HashMap<>();
         private final MemoryBudget memory = new MemoryBudget(64 << 20);
