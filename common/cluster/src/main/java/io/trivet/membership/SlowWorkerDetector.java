@@ -2,7 +2,6 @@ package io.trivet.membership;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
@@ -127,11 +126,10 @@ final class SlowWorkerDetector {
         return undecided ? ALERT_ROUND_MILLIS : ROUND_MILLIS.get(Math.floorMod(rounds++, ROUND_MILLIS.size()));
     }
 
-    /** Only workers judge, and only once their heartbeats may carry the result. */
+    /** Only workers judge. */
     private List<NodeInfo> workersToPing() {
         return ownHeartbeat.get().stream()
                 .filter(own -> own.node().number().isPresent())
-                .filter(own -> own.cluster().orElseThrow().version() >= Release.THIRD_CLUSTER_VERSION)
                 .flatMap(own -> workers().stream()
                         .filter(node -> !node.session().equals(own.node().session())))
                 .filter(node -> !nodeList.isSilent(node))

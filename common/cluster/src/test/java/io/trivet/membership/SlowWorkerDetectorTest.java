@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.topology.RoundTrips;
-import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
@@ -37,7 +36,6 @@ final class SlowWorkerDetectorTest {
     private final SimScheduler scheduler = new SimScheduler(time, 0, SimWallClock.exact());
     private final List<NodeList> lists = new ArrayList<>();
     private IntBinaryOperator pingMillis = QUICK;
-    private int clusterVersion = Release.THIRD_CLUSTER_VERSION;
     private int paused = -1;
 
     @BeforeEach
@@ -63,7 +61,7 @@ final class SlowWorkerDetectorTest {
                         "",
                         "",
                         Release.OWN),
-                Optional.of(new Heartbeat.Cluster(new UUID(0, 1), clusterVersion)),
+                Optional.of(new Heartbeat.Cluster(new UUID(0, 1), Release.OWN.highest())),
                 Optional.empty(),
                 1,
                 new Heartbeat.PartitionReport(
@@ -141,12 +139,5 @@ final class SlowWorkerDetectorTest {
         assertEquals(Set.of(), run((from, to) -> from == 0 || to == 0 ? 60_000 : 1, 4_000));
         paused = -1;
         assertEquals(Set.of(), run(QUICK, 10_000));
-    }
-
-    @Test
-    void heartbeatsNameNobodyBeforeTheFinalization() {
-        clusterVersion = Release.SECOND_CLUSTER_VERSION;
-        run(SLOW_ZERO, 10_000);
-        assertEquals(WorkerSet.empty(), lists.get(1).foundSlow());
     }
 }

@@ -3,7 +3,6 @@ package io.trivet.consul;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -30,7 +29,7 @@ record ConsulEntry(
     static final long PENDING = 0;
 
     /** The indexes of prefixes stay below this number, and raised indexes of keys do not (K7). */
-    static final long FIRST_RAISED = 1L << 52;
+    private static final long FIRST_RAISED = 1L << 52;
 
     /** The second term leads into the half of a plan's fencing numbers in which no home of linked sites starts. */
     private static final long RAISE = FIRST_RAISED + (1L << 41);
@@ -49,8 +48,8 @@ record ConsulEntry(
         return 4 * fencingNumber;
     }
 
-    /** Returns a key's index as cluster version 3 shows it. Raising it again changes nothing. */
-    static long raise(long index) {
+    /** Returns a key's index as responses show it. Raising it again changes nothing. */
+    private static long raise(long index) {
         return index > PENDING && index < FIRST_RAISED ? index + RAISE : index;
     }
 
@@ -110,16 +109,13 @@ record ConsulEntry(
         return new ConsulEntry(key, value, flags, session, ephemeral, lockIndex, createIndex, index);
     }
 
-    /** Accepts the index from before and after the finalization, because gateways learn of it at different times. */
+    /** Also accepts the index that is not raised, because a client may have kept it since release 1.1 (K8). */
     boolean hasIndex(long index) {
         return index != PENDING && raise(index) == raise(modifyIndex);
     }
 
     /** Only responses have raised indexes. Rows and the hashes of prefixes stay the same. */
-    ConsulEntry shownIn(ClusterMap map) {
-        if (!map.hasThirdVersion()) {
-            return this;
-        }
+    ConsulEntry shown() {
         return new ConsulEntry(
                 key, value, flags, session, ephemeral, lockIndex, raise(createIndex), raise(modifyIndex));
     }

@@ -2,7 +2,6 @@ package io.trivet.consul;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.QueryParameters;
@@ -61,9 +60,9 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
     }
 
     /** A prefix's index is the time of its newest write, followed by a hash (I3). */
-    long indexOf(List<ConsulEntry> entries, long writtenAt, ClusterMap map) {
+    long indexOf(List<ConsulEntry> entries, long writtenAt) {
         if (!isPrefix()) {
-            return entries.isEmpty() ? ABSENT : entries.get(0).shownIn(map).modifyIndex();
+            return entries.isEmpty() ? ABSENT : entries.get(0).shown().modifyIndex();
         }
         long hash = KeyHash.hash(key.array());
         for (ConsulEntry entry : entries) {
@@ -79,17 +78,16 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
         } else if (index == ABSENT) {
             return Math.max(ABSENT, clientIndex | 1);
         }
-        // The client may come from a gateway that has learned of the finalization earlier (K8).
-        return clientIndex >= ConsulEntry.FIRST_RAISED ? ConsulEntry.raise(index) : index;
+        return index;
     }
 
-    byte[] encode(List<ConsulEntry> entries, ClusterMap map) {
+    byte[] encode(List<ConsulEntry> entries) {
         if (form == Form.RAW) {
             return entries.get(0).value().array();
         }
         JsonArray json = new JsonArray();
-        entries.forEach(entry -> json.add(
-                form == Form.KEYS ? entry.key().text() : entry.shownIn(map).toJson()));
+        entries.forEach(entry ->
+                json.add(form == Form.KEYS ? entry.key().text() : entry.shown().toJson()));
         return json.toBuffer().getBytes();
     }
 

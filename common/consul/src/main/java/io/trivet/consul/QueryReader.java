@@ -7,11 +7,9 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.HttpApi;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.RequestMemory;
-import io.trivet.http.service.ClusterLookup;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -118,10 +116,9 @@ final class QueryReader {
     }
 
     private ConsulQuery.Result toResult() {
-        ClusterMap map = ClusterLookup.requireMap(services.backend().cluster());
         boolean isFound = !entries.isEmpty()
                 || query.form() == ConsulQuery.Form.KEYS && query.key().isEmpty();
-        Optional<byte[]> body = isFound ? Optional.of(query.encode(entries, map)) : Optional.empty();
-        return new ConsulQuery.Result(body, query.indexOf(entries, writtenAt, map), holders, changesAt, next);
+        Optional<byte[]> body = isFound ? Optional.of(query.encode(entries)) : Optional.empty();
+        return new ConsulQuery.Result(body, query.indexOf(entries, writtenAt), holders, changesAt, next);
     }
 }

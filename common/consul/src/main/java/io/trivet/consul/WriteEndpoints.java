@@ -4,7 +4,6 @@ import io.trivet.consul.ConsulOperation.Verb;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation.Action;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.HttpApi;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -13,7 +12,6 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.server.RequestAudit;
-import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.RequestFieldParser;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -94,7 +92,6 @@ final class WriteEndpoints {
 
     Future<ApiResponse> transaction(ApiRequest request) {
         ClusterAccess cluster = new ClusterAccess(services, request);
-        ClusterMap map = ClusterLookup.requireMap(services.backend().cluster());
         int maxValueBytes = services.keys().settings().sizes().value();
         request.ticket().count(request.body().length); // The decoded values are a second copy.
         return services.parser()
@@ -102,15 +99,14 @@ final class WriteEndpoints {
                 .compose(operations -> operations.isEmpty()
                         ? Future.failedFuture(ConsulFields.invalid("A transaction needs an operation."))
                         : run(request, cluster, operations))
-                .map(result -> ConsulDialect.withIndex(toResults(result, map), 1));
+                .map(result -> ConsulDialect.withIndex(toResults(result), 1));
     }
 
-    private static ApiResponse toResults(WriteDraft.Result result, ClusterMap map) {
+    private static ApiResponse toResults(WriteDraft.Result result) {
         JsonArray list = new JsonArray();
         if (result.errors().isEmpty()) {
             result.entries()
-                    .forEach(entry ->
-                            list.add(JsonObject.of("KV", entry.shownIn(map).toJson())));
+                    .forEach(entry -> list.add(JsonObject.of("KV", entry.shown().toJson())));
             return ApiResponse.json(200, JsonObject.of("Results", list, "Errors", null));
         }
         result.errors().forEach((position, reason) -> list.add(JsonObject.of("OpIndex", position, "What", reason)));

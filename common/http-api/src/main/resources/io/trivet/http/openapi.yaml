@@ -2284,7 +2284,7 @@ components:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
     NoHistory:
-      description: No history rule covers the keys or the time, or the upgrade is not finalized. Nothing was changed.
+      description: No history rule covers the keys or the time. Nothing was changed.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }
@@ -2414,7 +2414,7 @@ components:
               partitions: { type: integer }
               next: { type: string, description: Absent after the last step }
     NotFinalized:
-      description: The feature needs `trivet upgrade finalize`. This release sends it for scrubs and histories.
+      description: The feature needs `trivet upgrade finalize`. A node of release 1.2 sends it for scrubs and histories.
       content:
         application/problem+json:
           schema: { $ref: '#/components/schemas/Problem' }

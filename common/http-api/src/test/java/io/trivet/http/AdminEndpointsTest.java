@@ -2,6 +2,7 @@ package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.auth.Authenticator;
@@ -13,6 +14,9 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.AdminClient;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
+import io.trivet.http.service.ClusterLookup;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
@@ -328,10 +332,13 @@ class AdminEndpointsTest {
     }
 
     @Test
-    void aScrubNeedsTheFinalization() {
+    void aNewFeatureNeedsTheFinalization() {
+        assertEquals(FakeAdminCluster.MAP, ClusterLookup.requireFourthVersion(SERVER.cluster, "do that"));
         byte[] earlier = ClusterMapCodec.encode(FakeAdminCluster.MAP);
-        earlier[0] = Release.SECOND_CLUSTER_VERSION;
+        earlier[0] = (byte) Release.OWN.lowest();
         SERVER.cluster.map = Optional.of(ClusterMapCodec.decode(earlier));
-        SERVER.post("/v1/scrub").problem(409, "upgrade-not-finalized");
+        ProblemException refusal = assertThrows(
+                ProblemException.class, () -> ClusterLookup.requireFourthVersion(SERVER.cluster, "do that"));
+        assertEquals(ProblemType.UPGRADE_NOT_FINALIZED, refusal.type());
     }
 }

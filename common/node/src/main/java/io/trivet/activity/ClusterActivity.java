@@ -7,7 +7,6 @@ import io.trivet.auth.User;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.NodeHealth;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -75,11 +74,6 @@ public final class ClusterActivity {
         return json.put("cpu_percent", Math.round(100 * own.get(ActivityCounts.Count.CPU_MICROS) / 1e6 / seconds));
     }
 
-    /** An older node must not be asked, because it would drop the whole batch of messages. */
-    public static boolean isRecordedBy(Release release) {
-        return release.highest() >= Release.THIRD_CLUSTER_VERSION;
-    }
-
     /** Returns the response to {@code GET /v1/activity}. */
     public JsonObject toJson(User reader) {
         return minute.tablesToJson(reader).mergeIn(forAllUsers);
@@ -90,13 +84,7 @@ public final class ClusterActivity {
     }
 
     private static String explainSilence(NodeStatus status) {
-        if (status.health() == NodeHealth.DOWN) {
-            return "is down";
-        }
-        Release release = status.node().release();
-        return isRecordedBy(release) || release.equals(Release.UNKNOWN)
-                ? "did not answer"
-                : "runs Trivet " + release.name() + ", which records no activity";
+        return status.health() == NodeHealth.DOWN ? "is down" : "did not answer";
     }
 
     /** Returns a finding if the node is much slower than the median of all nodes. */

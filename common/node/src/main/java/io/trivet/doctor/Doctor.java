@@ -100,8 +100,6 @@ public final class Doctor {
         long now = scheduler.wallClockMillis();
         Map<String, Bytes> snapshots = new TreeMap<>(Map.of(self(), recorder.snapshot()));
         List<Future<Bytes>> answers = otherLiveNodes().stream()
-                .filter(node ->
-                        ClusterActivity.isRecordedBy(node.heartbeat().node().release()))
                 .map(node -> ask(node, new RpcRequest.GetActivity())
                         .map(answer -> snapshots.put(node.name(), answer.snapshot())))
                 .toList();

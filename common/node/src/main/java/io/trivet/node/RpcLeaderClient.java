@@ -13,10 +13,8 @@ import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.upgrade.Release;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
-import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.AddressLookup;
@@ -62,9 +60,7 @@ public final class RpcLeaderClient implements ListingTransport, WatchFeedClient,
 
     @Override
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long timeoutMillis) {
-        boolean canFilter = map().orElseThrow().clusterVersion() >= Release.THIRD_CLUSTER_VERSION;
-        ChangePoll supported = canFilter ? poll : poll.withKeys(PrefixSet.ALL);
-        return endpoint.send(address, new RpcRequest.PollChanges(supported), timeoutMillis)
+        return endpoint.send(address, new RpcRequest.PollChanges(poll), timeoutMillis)
                 .map(RpcResponse.PolledChanges::changes);
     }
 

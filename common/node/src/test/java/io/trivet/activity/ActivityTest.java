@@ -239,18 +239,15 @@ final class ActivityTest {
     void saysWhyANodeIsMissing() {
         JsonObject seen = seenBy(
                 User.ANONYMOUS,
-                status("w2", NodeHealth.UP, Release.OWN),
-                status("w3", NodeHealth.UP, Release.OWN),
-                status("w4", NodeHealth.DOWN, Release.OWN),
-                status("w5", NodeHealth.UP, new Release("1.1.0", 1, 2)));
+                status("w2", NodeHealth.UP),
+                status("w3", NodeHealth.UP),
+                status("w4", NodeHealth.DOWN));
 
-        assertEquals(
-                List.of("did not answer", "is down", "runs Trivet 1.1.0, which records no activity"),
-                column(seen, "missing", "reason"));
+        assertEquals(List.of("did not answer", "is down"), column(seen, "missing", "reason"));
     }
 
-    private static NodeStatus status(String name, NodeHealth health, Release release) {
-        NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), "", "", release);
+    private static NodeStatus status(String name, NodeHealth health) {
+        NodeStatus.Node node = new NodeStatus.Node(name, OptionalInt.empty(), "", "", Release.OWN);
         return new NodeStatus(node, NodeStatus.Role.WORKER, health, 0, NodeStatus.Stats.UNKNOWN);
     }
 }

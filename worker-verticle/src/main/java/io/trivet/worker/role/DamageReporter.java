@@ -40,7 +40,7 @@ final class DamageReporter {
         log.warn("The database of {} is damaged: {}. 'trivet status' counts further rows.", worker, describe(damage));
         if (damage.worker() == self.getAsInt()) {
             records.add(damage);
-        } else if (map.filter(ClusterMap::hasThirdVersion).isPresent()) {
+        } else {
             node.membership()
                     .directory()
                     .laneAddress(damage.worker(), damage.partition())

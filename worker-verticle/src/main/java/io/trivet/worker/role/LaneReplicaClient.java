@@ -9,7 +9,6 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -68,14 +67,6 @@ final class LaneReplicaClient implements ReplicaClient {
     void setLocalReplicas(int worker, LaneReplicas replicas) {
         self = worker;
         localReplicas = Optional.of(replicas);
-    }
-
-    @Override
-    public boolean hasThirdVersion() {
-        return localReplicas
-                .flatMap(LaneReplicas::map)
-                .filter(ClusterMap::hasThirdVersion)
-                .isPresent();
     }
 
     @Override

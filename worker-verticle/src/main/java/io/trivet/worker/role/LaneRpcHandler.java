@@ -16,7 +16,6 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.listing.LaneKeyListing;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
@@ -100,33 +99,13 @@ final class LaneRpcHandler implements RpcHandler {
     /** Fails while the database is unavailable. The leader must not mistake that for a refusal by the acceptor. */
     private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest request) {
         if (request instanceof ReplicaRequest.Accept accept) {
-            if (isTooNew(accept)) {
-                return Future.failedFuture("the row needs a newer cluster map");
-            }
             accept.entries()
                     .forEach(entry -> valueSizes.record(
                             entry.key(), entry.row().state().content().length()));
         }
         return lane.replicas()
-                .map(replicas -> replicas.handle(request).compose(response -> unlessTooNew(replicas, response)))
+                .map(replicas -> replicas.handle(request))
                 .orElseGet(() -> Future.failedFuture(lane.problem()));
-    }
-
-    /** The database must shut out release 1.1 before it holds a history. The leader sends the row again. */
-    private boolean isTooNew(ReplicaRequest.Accept accept) {
-        return lane.replicas()
-                        .flatMap(LaneReplicas::map)
-                        .filter(ClusterMap::hasThirdVersion)
-                        .isEmpty()
-                && accept.entries().stream()
-                        .anyMatch(entry -> entry.row().state().holdsHistory());
-    }
-
-    /** Release 1.1 would drop the whole batch. Without a response, its leader asks the other replicas. */
-    private static Future<ReplicaResponse> unlessTooNew(LaneReplicas replicas, ReplicaResponse response) {
-        boolean tooNew = response instanceof ReplicaResponse.Unreadable
-                && replicas.map().filter(ClusterMap::hasThirdVersion).isEmpty();
-        return tooNew ? Future.failedFuture("the row is damaged") : Future.succeededFuture(response);
     }
 
     private Future<OperationResponse> execute(OperationRequest request) {

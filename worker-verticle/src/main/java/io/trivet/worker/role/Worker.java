@@ -230,7 +230,7 @@ public final class Worker implements LineageSource {
     /** Omits the worker number until the lineage check has passed, so that no requests reach an unverified database. */
     private Heartbeat heartbeat(WorkerState state) {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
-        Impairments own = impairments.forHeartbeat(membership.maps().newest());
+        Impairments own = impairments.current();
         return node.heartbeat(
                 known, state.leadershipReport(own, membership.nodeList().foundSlow()), state.storeReport());
     }

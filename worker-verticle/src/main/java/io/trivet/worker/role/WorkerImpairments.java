@@ -1,10 +1,8 @@
 package io.trivet.worker.role;
 
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.scheduler.NodeClock;
 import io.trivet.transport.message.Impairments;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Collects the {@link Impairments} of this worker. */
@@ -27,12 +25,5 @@ final class WorkerImpairments {
     Impairments current() {
         return new Impairments(
                 clock.isWrong(), isSlow.getAsBoolean(), damage.impairedPartitions(), disk, damage.report());
-    }
-
-    /** Release 1.1 would drop a heartbeat with impairments. */
-    Impairments forHeartbeat(Optional<ClusterMap> map) {
-        return map.filter(ClusterMap::hasThirdVersion)
-                .map(finalized -> current())
-                .orElse(Impairments.NONE);
     }
 }

@@ -6,13 +6,8 @@ import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
-import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.ClusterMapCodec;
-import io.trivet.core.upgrade.Release;
-import io.trivet.membership.MembershipSamples;
 import io.trivet.scheduler.NodeClock;
 import io.trivet.transport.message.Impairments;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -48,16 +43,5 @@ final class WorkerImpairmentsTest {
         IntStream.range(0, 2 * DamageRecords.MAX_ROWS).forEach(i -> report(7, "k" + i, RowDamage.Kind.WRONG));
         report(7, "last", RowDamage.Kind.UNREPAIRABLE);
         assertEquals(new DamageReport(DamageRecords.MAX_ROWS, 1, 0), damage.report());
-    }
-
-    @Test
-    void heartbeatsHaveImpairmentsOnlyAfterTheFinalization() {
-        report(7, "a", RowDamage.Kind.WRONG);
-        ClusterMap finalized = MembershipSamples.map(8);
-        byte[] earlier = ClusterMapCodec.encode(finalized);
-        earlier[0] = Release.SECOND_CLUSTER_VERSION;
-
-        assertEquals(Impairments.NONE, impairments.forHeartbeat(Optional.of(ClusterMapCodec.decode(earlier))));
-        assertEquals(impairments.current(), impairments.forHeartbeat(Optional.of(finalized)));
     }
 }

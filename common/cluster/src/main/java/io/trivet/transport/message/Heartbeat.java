@@ -74,7 +74,6 @@ public record Heartbeat(
      * @param syncedEpochs by partition, the epoch in which all joining replicas have received all rows
      * @param verifiedCount the number of partitions whose stored rows the leader has verified
      * @param missedWrites the number of keys that some replica is known to have missed
-     * @param impairments always none before cluster version 3
      * @param foundSlow the other workers that should not lead, in the view of this one; empty before that version too
      */
     public record PartitionReport(

@@ -176,10 +176,10 @@ public sealed interface RpcRequest<R extends RpcResponse> {
         }
     }
 
-    /** A step of {@code trivet scrub}, for the leader of the partition. It needs cluster version 3. */
+    /** A step of {@code trivet scrub}, for the leader of the partition. */
     record ScrubNow(int partition, Bytes from, boolean resolvesDoubts) implements RpcRequest<RpcResponse.Scrubbed> {}
 
-    /** Tells a follower of damage that the leader has found in its database. It needs cluster version 3. */
+    /** Tells a follower of damage that the leader has found in its database. */
     record ReportDamage(int partition, Bytes key, RowDamage.Kind kind) implements RpcRequest<RpcResponse.Ok> {}
 
     /** Sends an admin command to the active controller. */

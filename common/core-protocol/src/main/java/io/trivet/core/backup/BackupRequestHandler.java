@@ -48,13 +48,12 @@ public final class BackupRequestHandler {
             return respond(Status.DONE);
         }
         Optional<Leader> leader = replicas.get().flatMap(lane -> lane.activeLeader(request.partition()));
-        return leader.map(leading -> handle(request, leading).recover(cause -> respond(statusOf(cause, leading))))
+        return leader.map(leading -> handle(request, leading).recover(cause -> respond(statusOf(cause))))
                 .orElseGet(() -> respond(Status.NOT_NOW));
     }
 
-    private static Status statusOf(Throwable cause, Leader leader) {
-        boolean understood = leader.leadership().env().client().hasThirdVersion();
-        return understood && cause instanceof KeyInDoubtException ? Status.IN_DOUBT : Status.NOT_NOW;
+    private static Status statusOf(Throwable cause) {
+        return cause instanceof KeyInDoubtException ? Status.IN_DOUBT : Status.NOT_NOW;
     }
 
     private Future<BackupResponse> handle(BackupRequest request, Leader leader) {

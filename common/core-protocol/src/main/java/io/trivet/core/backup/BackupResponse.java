@@ -25,7 +25,7 @@ public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> 
         NOT_NOW,
         /** The leader does not know all changes since the start, so the partition must be copied again. */
         START_AGAIN,
-        /** Like {@link #NOT_NOW}, but a key in doubt is the reason. It needs cluster version 3. */
+        /** Like {@link #NOT_NOW}, but a key in doubt is the reason. */
         IN_DOUBT
     }
 

@@ -88,12 +88,6 @@ public record KeyState(
                 : new KeyState(content, etag, version, expiresAt, writtenAt, clock, recent, transactions, other);
     }
 
-    /** Whether this state or its intent has a history. */
-    public boolean holdsHistory() {
-        return !history.isEmpty()
-                || intent().flatMap(Intent::next).filter(KeyState::holdsHistory).isPresent();
-    }
-
     public Optional<Intent> intent() {
         return transactions.intent();
     }

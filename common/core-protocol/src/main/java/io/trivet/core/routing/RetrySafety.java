@@ -1,11 +1,9 @@
 package io.trivet.core.routing;
 
 import io.trivet.core.consensus.protocol.OperationRequest;
-import io.trivet.core.data.Author;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
-import io.trivet.core.topology.ClusterMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,9 +71,7 @@ final class RetrySafety {
                 operation.fingerprint(),
                 gateway.number,
                 gateway.oldestPendingId(),
-                gateway.maps.newest().filter(ClusterMap::hasThirdVersion).isPresent()
-                        ? operation.author()
-                        : Author.UNKNOWN);
+                operation.author());
         return new OperationRequest(
                 partition, payload, attempt.mayBeDuplicate(), attempt.failover(), deadline, attempt.mapVersion());
     }

@@ -87,9 +87,9 @@ public record ClusterMap(
         return header.clusterVersion;
     }
 
-    /** Whether all nodes understand the formats of release 1.2. */
-    public boolean hasThirdVersion() {
-        return clusterVersion() >= Release.THIRD_CLUSTER_VERSION;
+    /** Whether all nodes understand the formats of release 1.3. */
+    public boolean hasFourthVersion() {
+        return clusterVersion() >= Release.FOURTH_CLUSTER_VERSION;
     }
 
     public UUID clusterId() {

@@ -14,12 +14,6 @@ public record Release(String name, int lowest, int highest) {
     /** The cluster version of a node that has not seen a cluster map. */
     public static final int NO_CLUSTER = 0;
 
-    /** The cluster version that brings the formats of release 1.1. */
-    public static final int SECOND_CLUSTER_VERSION = 2;
-
-    /** The cluster version that brings the formats of release 1.2. */
-    public static final int THIRD_CLUSTER_VERSION = 3;
-
     /** The cluster version that brings the formats of release 1.3. */
     public static final int FOURTH_CLUSTER_VERSION = 4;
 

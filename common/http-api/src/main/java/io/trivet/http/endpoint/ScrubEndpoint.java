@@ -32,7 +32,7 @@ public final class ScrubEndpoint {
     }
 
     public Future<ApiResponse> step(ApiRequest request, boolean resolvesDoubts) {
-        ClusterMap map = ClusterLookup.requireThirdVersion(backend.cluster(), "scrub on request");
+        ClusterMap map = ClusterLookup.requireMap(backend.cluster());
         int partitions = map.partitions().size();
         Matcher position = POSITION.matcher(request.query().get("after").orElse("0-"));
         if (!position.matches() || Integer.parseInt(position.group(1)) >= partitions) {

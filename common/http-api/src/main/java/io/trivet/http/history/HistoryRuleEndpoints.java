@@ -146,7 +146,7 @@ public final class HistoryRuleEndpoints {
     }
 
     private Future<HistoryRuleStore.Stored> read(HistoryRuleStore store) {
-        ClusterLookup.requireThirdVersion(backend.cluster(), "keep histories");
+        ClusterLookup.requireMap(backend.cluster());
         return store.read().recover(OutcomeMapper::mapUnavailable);
     }
 

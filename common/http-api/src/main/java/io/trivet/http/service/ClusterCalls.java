@@ -106,14 +106,7 @@ public final class ClusterCalls {
             return send(caller, limited(operation, SMALL_BYTES))
                     .compose(result -> rereadIfLarge(caller, operation, result, deadline));
         }
-        requireSupport(operation.action());
         return write(caller, operation.withAuthor(new Author(caller.user().name(), 0)), deadline);
-    }
-
-    private void requireSupport(Action write) {
-        if (write instanceof Action.Revert || write instanceof Action.Erase) {
-            ClusterLookup.requireThirdVersion(backend.cluster(), "keep histories");
-        }
     }
 
     private Future<GatewayResult> write(Caller caller, GatewayRequest operation, long deadline) {
@@ -170,7 +163,6 @@ public final class ClusterCalls {
 
     /** Fails only if the transaction has changed nothing, or after a bug. */
     public Future<TransactionOutcome> run(Caller caller, TransactionRequest transaction) {
-        transaction.operations().forEach(item -> requireSupport(item.action()));
         int smallReads = Math.min(transaction.maxReadBytes(), SMALL_BYTES);
         return new TransactionRun(caller, transaction).run(smallReads, transaction.stored(), 0);
     }

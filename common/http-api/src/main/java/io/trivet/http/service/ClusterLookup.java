@@ -59,10 +59,10 @@ public final class ClusterLookup {
         return cluster.map().orElseThrow(ClusterLookup::noClusterMap);
     }
 
-    /** Release 1.1 would drop the messages of a new feature, so it has to wait for the finalization. */
-    public static ClusterMap requireThirdVersion(ClusterInfo cluster, String feature) {
+    /** Release 1.2 would drop the messages of a new feature, so it has to wait for the finalization. */
+    public static ClusterMap requireFourthVersion(ClusterInfo cluster, String feature) {
         ClusterMap map = requireMap(cluster);
-        if (!map.hasThirdVersion()) {
+        if (!map.hasFourthVersion()) {
             throw new ProblemException(
                     ProblemType.UPGRADE_NOT_FINALIZED,
                     "The cluster cannot " + feature + " yet. Nothing was changed. Run 'trivet upgrade finalize'.");

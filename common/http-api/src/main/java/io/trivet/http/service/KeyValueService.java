@@ -206,9 +206,6 @@ public final class KeyValueService {
 
     public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters page, int bytes, long timeoutMillis) {
         caller.requireList(span.prefix());
-        if (span.withDeleted()) {
-            ClusterLookup.requireThirdVersion(backend.cluster(), "list deleted keys");
-        }
         KeySpan rest = span.afterEntry(page.after());
         return calls.page(
                         caller,

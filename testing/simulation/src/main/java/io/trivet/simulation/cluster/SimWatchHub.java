@@ -3,7 +3,6 @@ package io.trivet.simulation.cluster;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
-import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.fixture.SimScheduler;
@@ -55,14 +54,10 @@ final class SimWatchHub implements WatchFeedClient {
     }
 
     @Override
-    public Future<ChangeBatch> poll(String address, ChangePoll wanted, long limitMillis) {
+    public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
         if (time.nowMillis() < rejectedUntil.getOrDefault(address, Long.MIN_VALUE)) {
             return Future.failedFuture("the poll was rejected");
         }
-        // Until an upgrade is finalized, the lanes get no filter.
-        boolean canFilter =
-                cluster.time().now() >= cluster.watchWorkload().orElseThrow().filtersFromMillis();
-        ChangePoll poll = canFilter ? wanted : wanted.withKeys(PrefixSet.ALL);
         Promise<ChangeBatch> answer = Promise.promise();
         int worker = Integer.parseInt(address.substring(0, address.indexOf('.')));
         int lane = Integer.parseInt(address.substring(address.indexOf('.') + 1));

@@ -13,17 +13,11 @@ final class WatchWorkload {
 
     private final SeededRandom random;
     private final WatchFeed.Limits limits;
-    private final long filtersFromMillis;
     private final List<SimWatchClient> clients = new ArrayList<>();
 
     WatchWorkload(SeededRandom random) {
         this.random = random;
         this.limits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
-        this.filtersFromMillis = random.oneIn(4) ? random.below(5_000) : 0;
-    }
-
-    long filtersFromMillis() {
-        return filtersFromMillis;
     }
 
     WatchFeed newWatchFeed(Scheduler scheduler) {

@@ -44,13 +44,9 @@ public final class Witness {
                 : own.filter(stamp -> wasOnAllVoters(stamp, watermark)).isEmpty();
     }
 
-    /**
-     * Whether a voter can lack a row with this stamp only through a purge or through damage (D2). Release 1.1 does not
-     * ensure that, and its removed replicas report every key as absent.
-     */
+    /** Whether a voter can lack a row with this stamp only through a purge or through damage (D2). */
     public boolean wasOnAllVoters(RowStamp stamp, PurgeWatermark watermark) {
-        return !stamp.isAbove(watermark.highestStamp())
-                && proposer.env().client().hasThirdVersion();
+        return !stamp.isAbove(watermark.highestStamp());
     }
 
     /** False if the leader is the only voter. */

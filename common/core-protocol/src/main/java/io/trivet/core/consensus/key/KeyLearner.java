@@ -60,9 +60,7 @@ final class KeyLearner {
     private Future<Void> read() {
         // The verification has skipped the keys in doubt.
         boolean ownRowIsChosen = leadership.wasVerified() && !cache.isInDoubt(queue.key());
-        boolean hasWitness =
-                proposer.witness().exists() && leadership.env().client().hasThirdVersion();
-        return ownRowIsChosen && hasWitness ? readOwnRow() : readAllReplicas(ownRowIsChosen);
+        return ownRowIsChosen && proposer.witness().exists() ? readOwnRow() : readAllReplicas(ownRowIsChosen);
     }
 
     private Future<Void> readOwnRow() {

@@ -200,8 +200,7 @@ public final class KeyQueue {
 
     private void onBatchFailed(Throwable cause) {
         if (cause instanceof KeyInDoubtException) {
-            boolean understood = leadership.env().client().hasThirdVersion();
-            Rejected rejected = Rejected.because(understood ? Reason.DAMAGED : Reason.DEADLINE_EXCEEDED);
+            Rejected rejected = Rejected.because(Reason.DAMAGED);
             waiting.takeAll(any -> true).forEach(pending -> pending.respond(rejected));
         } else {
             leadership.resign("a write batch failed: " + cause.getMessage());

@@ -5,7 +5,6 @@ import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
-import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
@@ -93,10 +92,7 @@ final class ScrubPage {
 
     private Future<Void> readPage(int worker, Bytes from) {
         int limit = leadership.settings().limits().pageSize();
-        ReplicaRequest request = leadership.env().client().hasThirdVersion()
-                ? new ReplicaRequest.CheckRange(proposer.partition(), proposer.ballot(), from, limit)
-                : new ReplicaRequest.ListKeys(
-                        proposer.partition(), proposer.ballot(), new KeySelection.All(from), limit);
+        ReplicaRequest request = new ReplicaRequest.CheckRange(proposer.partition(), proposer.ballot(), from, limit);
         long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
         return RetryingRequest.sendBulkToOne(proposer, worker, request, timeoutMillis)
                 .onSuccess(page -> pages.put(worker, (KeyPage) page))

@@ -76,9 +76,9 @@ public sealed interface OperationOutcome
 
         /** A transaction has claimed the key. The leader has already waited, so the attempt can be repeated at once. */
         BLOCKED,
-        /** A replica of the key is damaged, and the others cannot tell the right row. It needs cluster version 3. */
+        /** A replica of the key is damaged, and the others cannot tell the right row. */
         DAMAGED,
-        /** The write would add data, and no quorum has room for it. It needs cluster version 3. */
+        /** The write would add data, and no quorum has room for it. */
         DISK_FULL
     }
 }

@@ -30,11 +30,6 @@ public interface ReplicaClient {
         return false;
     }
 
-    /** Whether all nodes understand the formats of release 1.2. */
-    default boolean hasThirdVersion() {
-        return true;
-    }
-
     default WorkerHealth health() {
         return WorkerHealth.ALL_HEALTHY;
     }

@@ -22,7 +22,7 @@ public sealed interface ReplicaRequest {
     /** Asks for the stored rows of the keys. */
     record Read(int partition, Ballot ballot, List<Bytes> keys) implements ReplicaRequest {}
 
-    /** Asks for the stamp of the key's stored row. It needs cluster version 3. */
+    /** Asks for the stamp of the key's stored row. */
     record ReadStamp(int partition, Ballot ballot, Bytes key) implements ReplicaRequest {}
 
     /** Asks whether these ballots are still the promised ones. All partitions must belong to one lane. */
@@ -47,7 +47,7 @@ public sealed interface ReplicaRequest {
     /** Asks for a page of whole rows, starting at the key {@code from}. */
     record ReadRange(int partition, Ballot ballot, Bytes from, int limit) implements ReplicaRequest {}
 
-    /** Asks for a page of keys and stamps whose values the replica has checked. It needs cluster version 3. */
+    /** Asks for a page of keys and stamps whose values the replica has checked. */
     record CheckRange(int partition, Ballot ballot, Bytes from, int limit) implements ReplicaRequest {}
 
     /** Reports that all replicas have the rows that the receiver stored up to a position, and asks for the next one. */

@@ -32,7 +32,7 @@ public sealed interface ReplicaResponse {
     /** The stamp is empty if the key has no row. */
     record Stamp(Optional<RowStamp> stamp) implements ReplicaResponse {}
 
-    /** The answer to a read whose row is damaged. It needs cluster version 3. */
+    /** The answer to a read whose row is damaged. */
     record Unreadable(Bytes key) implements ReplicaResponse {}
 
     /** @param refused the current promise of each partition that is not confirmed */

@@ -46,7 +46,6 @@ final class ScrubTest {
     private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
     private final List<RowDamage> reports = new ArrayList<>();
     private ClusterMap map = ConsensusFixtures.map(1, PARTITIONS);
-    private boolean finalized = true;
     private int down;
     private int damagedPartition = -1;
     private int pages;
@@ -79,11 +78,6 @@ final class ScrubTest {
         @Override
         public boolean hasDamage(int worker, int partition) {
             return worker == 3 && partition == damagedPartition;
-        }
-
-        @Override
-        public boolean hasThirdVersion() {
-            return finalized;
         }
     }
 
@@ -214,17 +208,6 @@ final class ScrubTest {
         disks.get(2).alter(0, key, true);
         assertEquals(new ScrubProgress(ROWS, 0, WorkerSet.empty(), WorkerSet.of(2), Optional.empty()), scrubNow(false));
         assertTrue(reports.contains(new RowDamage(0, key, 2, RowDamage.Kind.UNREPAIRABLE)), reports::toString);
-    }
-
-    @Test
-    void comparesOnlyStampsBeforeTheFinalization() {
-        finalized = false;
-        pages = 0;
-        disks.get(3).damage(0, LAST, Optional.empty());
-        damagedPartition = 0;
-        scheduler.advance(HOUR / 10);
-        assertTrue(disks.get(3).row(0, LAST).isPresent());
-        assertEquals(0, pages);
     }
 
     @Test
