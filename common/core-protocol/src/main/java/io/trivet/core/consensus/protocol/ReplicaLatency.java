@@ -143,6 +143,8 @@ public final class ReplicaLatency {
     private static boolean isScan(ReplicaRequest request) {
         return request instanceof ReplicaRequest.Digest
                 || request instanceof ReplicaRequest.ListKeys
+                || request instanceof ReplicaRequest.ReadRange
+                || request instanceof ReplicaRequest.CheckRange
                 || request instanceof ReplicaRequest.Settle;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.RoundTrips;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -94,5 +95,13 @@ class ReplicaLatencyTest {
         scheduler.advance(300);
 
         assertTrue(latency.expectedCommitMillis() < 100);
+    }
+
+    @Test
+    void slowPagesOfAScrubOrASyncAreNotLoad() {
+        latency.measure(1, new ReplicaRequest.CheckRange(0, Ballot.NONE, Bytes.EMPTY, 512), scheduler.delay(200));
+        latency.measure(1, new ReplicaRequest.ReadRange(0, Ballot.NONE, Bytes.EMPTY, 512), scheduler.delay(200));
+        scheduler.advance(200);
+        assertEquals(0, latency.expectedMillis());
     }
 }
