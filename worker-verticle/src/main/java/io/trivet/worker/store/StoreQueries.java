@@ -49,6 +49,7 @@ final class StoreQueries {
     private static final int UNBATCHED = 1;
     private static final int MAX_KEYS_PER_READ = 256;
     private static final int MAX_LISTS_PER_QUERY = 64;
+    private static final int MAX_PIPELINED_PAGES = 12;
     private static final int MAX_LIST_DELAY_MILLIS = 2;
 
     /** A load waits for the reads of two workers, so longer delays would leave both idle. */
@@ -70,9 +71,9 @@ final class StoreQueries {
     private final QueryQueue<KeyRange, Void> indexChecks;
     private final QueryQueue<Integer, Map<Integer, AcceptorStateTable.PartitionState>> stateLoads;
     private final QueryQueue<Supplier<Future<Void>>, Integer> tasks;
-    private final QueryQueue<KeyRange, ReplicaResponse.RangeDigest> digests;
+    private final QueryQueue<KeyRange, Future<ReplicaResponse.RangeDigest>> digests;
     private final QueryQueue<KeyRange, ReplicaResponse.RowPage> ranges;
-    private final QueryQueue<RowSummaryQuery.Request, ReplicaResponse.KeyPage> pages;
+    private final QueryQueue<RowSummaryQuery.Request, Future<ReplicaResponse.KeyPage>> pages;
     private final QueryQueue<UnsettledKeys.Sort.Request, Long> sorts;
     private final QueryQueue<UnsettledKeys.Collapse.Request, Integer> collapses;
 
@@ -100,9 +101,9 @@ final class StoreQueries {
         indexChecks = scanQueue(scanner.of(new ListIndex.Check(lanes)));
         stateLoads = scanQueue(lister.of(LOAD_STATES));
         tasks = scanQueue(one -> run(one.get(0), context.scheduler()));
-        digests = scanQueue(scanner.of(DIGEST));
+        digests = pipelinedQueue(scanner.of(DIGEST));
         ranges = scanQueue(scanner.of(RANGE));
-        pages = scanQueue(one -> scanner.of(RowSummaryQuery.of(one.get(0).selection()))
+        pages = pipelinedQueue(one -> scanner.of(RowSummaryQuery.of(one.get(0).selection()))
                 .apply(one)
                 .recover(cause -> confineDamage(one.get(0).partition(), cause)));
         sorts = queue(scanner.of(SORT), Integer.MAX_VALUE, request -> 0, SCAN_TIMEOUT_FACTOR);
@@ -166,6 +167,24 @@ final class StoreQueries {
                 .map(List.of(FencedQuery.NO_ARGUMENT));
     }
 
+    /**
+     * Sends the queries of several requests at once. A failover needs hundreds of small pages, and each would otherwise
+     * wait for a turn of a busy event loop. An unreadable row fails only its own request.
+     */
+    private <Q, A> QueryQueue<Q, Future<A>> pipelinedQueue(Function<List<Q>, Future<List<A>>> query) {
+        Function<Q, Future<Future<A>>> send = request -> {
+            Future<A> result = query.apply(List.of(request)).map(one -> one.get(0));
+            return result.transform(done -> done.cause() instanceof UnreadableRowException
+                    ? Future.succeededFuture(result)
+                    : result.map(result));
+        };
+        return queue(
+                requests -> Future.all(requests.stream().map(send).toList()).map(all -> all.list()),
+                MAX_PIPELINED_PAGES,
+                request -> 1,
+                SCAN_TIMEOUT_FACTOR);
+    }
+
     private <Q, A> QueryQueue<Q, A> scanQueue(Function<List<Q>, Future<List<A>>> query) {
         return queue(query, UNBATCHED, request -> 1, SCAN_TIMEOUT_FACTOR);
     }
@@ -225,7 +244,7 @@ final class StoreQueries {
     }
 
     Future<ReplicaResponse.KeyPage> page(RowSummaryQuery.Request request) {
-        return pages.submit(request);
+        return pages.submit(request).compose(page -> page);
     }
 
     Future<List<ReplicaStorage.KeyExpiry>> expiries(ExpiryQuery.Request request) {
@@ -290,7 +309,7 @@ final class StoreQueries {
     }
 
     Future<ReplicaResponse.RangeDigest> digest(KeyRange range) {
-        return digests.submit(range);
+        return digests.submit(range).compose(digest -> digest);
     }
 
     Future<ReplicaResponse.RowPage> readRange(KeyRange range) {

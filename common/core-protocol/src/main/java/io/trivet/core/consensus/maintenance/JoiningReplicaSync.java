@@ -121,7 +121,7 @@ final class JoiningReplicaSync {
 
     private Future<Void> copyPages(Proposer proposer) {
         return FutureSequence.repeat(
-                Bytes.EMPTY, from -> throttle.submit(proposer::hasEnded, false, () -> copyPage(proposer, from)));
+                Bytes.EMPTY, from -> throttle.submit(proposer::hasEnded, () -> copyPage(proposer, from)));
     }
 
     private Future<Optional<Bytes>> copyPage(Proposer proposer, Bytes from) {

@@ -118,11 +118,11 @@ final class ReplicaComparison {
                     .onComplete(result -> scanMillis += leadership.nowMillis() - startMillis);
         };
         if (leadership.isVerified()) {
-            return throttle.submit(proposer::hasEnded, false, scan).map(responses);
+            return throttle.submit(proposer::hasEnded, scan).map(responses);
         }
         Promise<Void> page = Promise.promise();
         failIfAReplicaIsSilent(page, leadership.env().probeTimeoutMillis());
-        throttle.submit(() -> proposer.hasEnded() || page.future().failed(), true, () -> {
+        throttle.submitUrgent(() -> proposer.hasEnded() || page.future().failed(), type, () -> {
                     scan.get().onSuccess(page::tryComplete).onFailure(page::tryFail);
                     return page.future();
                 })

@@ -7,7 +7,9 @@ import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -27,23 +29,26 @@ final class ScanThrottle {
     /** A lane with at most one operation in this time counts as idle. */
     private static final int IDLE_MILLIS_PER_OPERATION = 10;
 
-    /** After a failover, each of many partitions has one small page, whose time is mostly a round trip. */
-    private static final int MAX_URGENT_PAGES = 4;
+    /** The first pages show how fast the databases are. */
+    private static final int FIRST_URGENT_PAGES = 8;
 
-    /** Slower pages wait for the database. Several of them would be sent again, and so delay each other further. */
-    private static final long SLOW_PAGE_MILLIS = 250;
+    /** After a failover, each of many partitions has a few small pages, whose time is mostly a round trip. */
+    private static final int MAX_URGENT_PAGES = 64;
+
+    /** Pages that take much longer are sent again, and so delay each other further. */
+    private static final long TARGET_PAGE_MILLIS = 800;
 
     private final Scheduler scheduler;
     private final LongSupplier operations;
     private final ArrayDeque<Scan> urgent = new ArrayDeque<>();
     private final ArrayDeque<Scan> waiting = new ArrayDeque<>();
     private final StartLoop loop = new StartLoop();
+    private final Map<Class<?>, Integer> urgentLimits = new HashMap<>();
     private int runningUrgent;
-    private int urgentLimit = MAX_URGENT_PAGES;
     private boolean running;
     private boolean paused;
 
-    private record Scan(BooleanSupplier hasEnded, Promise<?> result, Runnable start) {
+    private record Scan(BooleanSupplier hasEnded, BooleanSupplier mayStart, Promise<?> result, Runnable start) {
         boolean failIfEnded() {
             return hasEnded.getAsBoolean() && result.tryFail(ConsensusException.LEADERSHIP_ENDED);
         }
@@ -56,21 +61,15 @@ final class ScanThrottle {
     }
 
     /** Queues a scan. The scan is skipped if its ballot or its purpose has ended by then. */
-    <T> Future<T> submit(BooleanSupplier hasEnded, boolean isUrgent, Supplier<Future<T>> scan) {
+    <T> Future<T> submit(BooleanSupplier hasEnded, Supplier<Future<T>> scan) {
         Promise<T> promise = Promise.promise();
-        (isUrgent ? urgent : waiting).add(new Scan(hasEnded, promise, () -> {
+        waiting.add(new Scan(hasEnded, this::isIdle, promise, () -> {
             long startMillis = scheduler.nowMillis();
             long operationsBefore = operations.getAsLong();
-            setRunning(isUrgent, true);
+            running = true;
             scan.get().onComplete(result -> {
-                setRunning(isUrgent, false);
-                if (!isUrgent) {
-                    pauseAfter(scheduler.nowMillis() - startMillis, operations.getAsLong() - operationsBefore);
-                } else if (urgent.isEmpty() && runningUrgent == 0) {
-                    urgentLimit = MAX_URGENT_PAGES;
-                } else if (scheduler.nowMillis() - startMillis >= SLOW_PAGE_MILLIS) {
-                    urgentLimit = 1;
-                }
+                running = false;
+                pauseAfter(scheduler.nowMillis() - startMillis, operations.getAsLong() - operationsBefore);
                 startNext();
                 promise.handle(result);
             });
@@ -79,12 +78,31 @@ final class ScanThrottle {
         return promise.future();
     }
 
-    private void setRunning(boolean isUrgent, boolean runs) {
-        if (isUrgent) {
-            runningUrgent += runs ? 1 : -1;
-        } else {
-            running = runs;
-        }
+    /** @param kind each kind of page has its own limit, because a quick page of keys says nothing about a digest */
+    <T> Future<T> submitUrgent(BooleanSupplier hasEnded, Class<?> kind, Supplier<Future<T>> scan) {
+        Promise<T> promise = Promise.promise();
+        BooleanSupplier mayStart = () -> runningUrgent < urgentLimits.getOrDefault(kind, FIRST_URGENT_PAGES);
+        urgent.add(new Scan(hasEnded, mayStart, promise, () -> {
+            long startMillis = scheduler.nowMillis();
+            int pages = ++runningUrgent;
+            scan.get().onComplete(result -> {
+                runningUrgent--;
+                urgentLimits.put(kind, limitAfter(pages, scheduler.nowMillis() - startMillis));
+                startNext();
+                promise.handle(result);
+                if (runningUrgent == 0) {
+                    urgentLimits.clear();
+                }
+            });
+        }));
+        startNext();
+        return promise.future();
+    }
+
+    /** Allows as many pages at once as the replicas answer within the target time, at the rate just measured. */
+    private static int limitAfter(int pages, long elapsedMillis) {
+        long inTargetTime = pages * TARGET_PAGE_MILLIS / Math.max(1, elapsedMillis);
+        return (int) Math.max(1, Math.min(MAX_URGENT_PAGES, inTargetTime));
     }
 
     /** Fails the waiting scans of ended ballots now. Their leaders cannot start a verification before that. */
@@ -110,12 +128,17 @@ final class ScanThrottle {
         }
     }
 
+    private ArrayDeque<Scan> nextQueue() {
+        return urgent.isEmpty() ? waiting : urgent;
+    }
+
     private void startNext() {
-        loop.runWhile(() -> urgent.isEmpty() ? isIdle() && !waiting.isEmpty() : runningUrgent < urgentLimit, () -> {
-            Scan next = (urgent.isEmpty() ? waiting : urgent).remove();
-            if (!next.result.future().isComplete() && !next.failIfEnded()) {
-                next.start.run();
-            }
-        });
+        loop.runWhile(
+                () -> !nextQueue().isEmpty() && nextQueue().element().mayStart.getAsBoolean(), () -> {
+                    Scan next = nextQueue().remove();
+                    if (!next.result.future().isComplete() && !next.failIfEnded()) {
+                        next.start.run();
+                    }
+                });
     }
 }

@@ -55,7 +55,7 @@ final class ScrubPage {
 
     Future<ScrubProgress> check(Bytes from) {
         return pacer.comparisons()
-                .submit(proposer::hasEnded, false, () -> readPages(from))
+                .submit(proposer::hasEnded, () -> readPages(from))
                 .compose(read -> {
                     List<KeyPage> all = List.copyOf(pages.values());
                     Optional<Bytes> last = KeyPage.commonEnd(all);

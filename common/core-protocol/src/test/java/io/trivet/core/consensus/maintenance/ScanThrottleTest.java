@@ -23,11 +23,15 @@ class ScanThrottleTest {
     }
 
     private Future<String> submit(BooleanSupplier hasEnded, boolean urgent) {
-        return throttle.submit(hasEnded, urgent, () -> {
-            Promise<String> scan = Promise.promise();
-            started.add(scan);
-            return scan.future();
-        });
+        return urgent
+                ? throttle.submitUrgent(hasEnded, String.class, this::start)
+                : throttle.submit(hasEnded, this::start);
+    }
+
+    private Future<String> start() {
+        Promise<String> scan = Promise.promise();
+        started.add(scan);
+        return scan.future();
     }
 
     @Test
@@ -123,10 +127,10 @@ class ScanThrottleTest {
     @Test
     void immediateResultsDoNotGrowTheStack() {
         Promise<String> first = Promise.promise();
-        throttle.submit(() -> false, false, first::future);
+        throttle.submit(() -> false, first::future);
         List<Future<String>> many = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            many.add(throttle.submit(() -> false, false, () -> Future.succeededFuture("at once")));
+            many.add(throttle.submit(() -> false, () -> Future.succeededFuture("at once")));
         }
         first.complete("");
         assertTrue(many.stream().allMatch(Future::succeeded));

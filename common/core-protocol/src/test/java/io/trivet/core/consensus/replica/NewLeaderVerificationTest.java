@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
@@ -37,6 +38,7 @@ final class NewLeaderVerificationTest {
     private int digests;
 
     private int frozen;
+    private long roundTripMillis;
 
     /** Computes digests slowly and one at a time, like a database with a single connection. */
     private final class LargePartitions extends DelayedStorage {
@@ -69,18 +71,20 @@ final class NewLeaderVerificationTest {
                 verified.add(partition);
             }
         };
-        ReplicaEnvironment env = ConsensusFixtures.environment(
-                worker,
-                (to, request) -> to == frozen
-                        ? Promise.<ReplicaResponse>promise().future()
-                        : replicas.get(to).handle(request),
-                scheduler,
-                ConsensusSettings.DEFAULT,
-                listener);
+        ReplicaEnvironment env =
+                ConsensusFixtures.environment(worker, this::send, scheduler, ConsensusSettings.DEFAULT, listener);
         replicas.put(
                 worker,
                 LaneReplicas.open(env, new LargePartitions(digestMillis), partition -> true)
                         .result());
+    }
+
+    private Future<ReplicaResponse> send(int to, ReplicaRequest request) {
+        if (to == frozen) {
+            return Promise.<ReplicaResponse>promise().future();
+        }
+        Future<Void> arrived = roundTripMillis == 0 ? Future.succeededFuture() : scheduler.delay(roundTripMillis);
+        return arrived.compose(now -> replicas.get(to).handle(request));
     }
 
     private void lead(long digestMillis) {
@@ -93,6 +97,14 @@ final class NewLeaderVerificationTest {
     void verifiesAllPartitionsEvenIfTheTotalExceedsTheTimeout() {
         lead(300);
         scheduler.advance(PARTITIONS * (300 + 1_000));
+        assertEquals(PARTITIONS, verified.size());
+    }
+
+    @Test
+    void manyPartitionsShareTheirRoundTrips() {
+        roundTripMillis = 80;
+        lead(1);
+        scheduler.advance(12 * roundTripMillis);
         assertEquals(PARTITIONS, verified.size());
     }
 
