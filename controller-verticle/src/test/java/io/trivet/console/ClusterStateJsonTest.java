@@ -69,8 +69,8 @@ final class ClusterStateJsonTest {
     void reportsImpairmentsAndDamageThatNeedsAnOperator() {
         Node node = new Node("w1", OptionalInt.of(1), "", "", Release.UNKNOWN);
         DamageReport damage = new DamageReport(2, 1, 0);
-        NodeStatus status =
-                new NodeStatus(node, Role.WORKER, NodeHealth.UP, 0, Stats.UNKNOWN, false, "slow", DiskLevel.OK, damage);
+        NodeStatus status = new NodeStatus(
+                node, Role.WORKER, NodeHealth.UP, 0, Stats.UNKNOWN, false, false, "slow", DiskLevel.OK, damage);
         JsonObject json =
                 new ClusterStateJson(new SingleNodeCluster(status)).nodes().getJsonObject(0);
         assertEquals("slow", json.getString("impairment"));

@@ -43,6 +43,7 @@ public final class NodeList implements WorkerHealth {
     private volatile RoundTrips roundTrips = RoundTrips.NONE;
     private volatile WorkerSet foundSlow = WorkerSet.empty();
     private volatile WorkerSet slow = WorkerSet.empty();
+    private volatile WorkerSet foundBehind = WorkerSet.empty();
     private long nextExpiryCheck = Long.MIN_VALUE;
 
     /**
@@ -134,6 +135,16 @@ public final class NodeList implements WorkerHealth {
         return slow.contains(worker);
     }
 
+    /** One leader's report is enough. An exhausted disk gets no repairs, so nobody should wait for it. */
+    @Override
+    public boolean isCatchingUp(int worker) {
+        boolean isBehind = foundBehind.contains(worker)
+                || liveNodes().stream()
+                        .anyMatch(node ->
+                                node.heartbeat().partitions().foundBehind().contains(worker));
+        return isBehind && hasDatabase(worker) && disk(worker) != DiskLevel.EXHAUSTED;
+    }
+
     /** Returns the workers that this node finds slow, for its heartbeat. */
     public WorkerSet foundSlow() {
         return foundSlow;
@@ -152,6 +163,11 @@ public final class NodeList implements WorkerHealth {
     void setSlowWorkers(WorkerSet byThisNode, WorkerSet byMajority) {
         foundSlow = byThisNode;
         slow = byMajority;
+    }
+
+    /** Heartbeats carry this knowledge only from cluster version 4 on. */
+    public void setFoundBehind(WorkerSet byThisNode) {
+        foundBehind = byThisNode;
     }
 
     void setRoundTrips(RoundTrips measured) {

@@ -48,7 +48,7 @@ final class LostWorkerDetectorTest {
                 Optional.of(new Heartbeat.Cluster(MembershipSamples.CLUSTER, 1)),
                 Optional.of(MembershipSamples.lineage(database, 1, 0)),
                 1,
-                new PartitionReport(Map.of(), synced, 0, 0, Impairments.NONE, WorkerSet.empty()),
+                new PartitionReport(Map.of(), synced, 0, 0, Impairments.NONE, WorkerSet.empty(), WorkerSet.empty()),
                 new StoreReport(status, "", 0, 0, 0),
                 0,
                 0);

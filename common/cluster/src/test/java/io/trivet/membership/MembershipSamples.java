@@ -85,7 +85,7 @@ public final class MembershipSamples {
                 mapVersion > 0 ? Optional.of(new Heartbeat.Cluster(CLUSTER, 1)) : Optional.empty(),
                 Optional.of(lineage(number, 1, 0)),
                 mapVersion,
-                new PartitionReport(leads, Map.of(), 0, 0, Impairments.NONE, WorkerSet.empty()),
+                new PartitionReport(leads, Map.of(), 0, 0, Impairments.NONE, WorkerSet.empty(), WorkerSet.empty()),
                 StoreReport.NONE,
                 0,
                 0);
@@ -111,7 +111,7 @@ public final class MembershipSamples {
                 heartbeat.cluster(),
                 heartbeat.lineage(),
                 heartbeat.mapVersion(),
-                new PartitionReport(Map.of(), Map.of(), 0, 0, impairments, WorkerSet.empty()),
+                new PartitionReport(Map.of(), Map.of(), 0, 0, impairments, WorkerSet.empty(), WorkerSet.empty()),
                 new StoreReport(status, "", 0, 0, 0),
                 0,
                 0);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.topology.RoundTrips;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
@@ -70,7 +71,8 @@ final class SlowWorkerDetectorTest {
                         0,
                         0,
                         Impairments.NONE,
-                        lists.get(worker).foundSlow()),
+                        lists.get(worker).foundSlow(),
+                        WorkerSet.empty()),
                 Heartbeat.StoreReport.NONE,
                 0,
                 0);

@@ -3051,6 +3051,7 @@ components:
             unrepairable_rows: { type: integer, description: Damaged rows that only a refill can repair }
             keys_in_doubt: { type: integer, description: Keys that it cannot serve as leader }
             description: { type: string, description: "These counts as a text, and the next step" }
+        catching_up: { type: boolean, description: Present while the worker is still getting the writes that it has missed }
         impairment: { type: string, description: "Present while the worker avoids leading; names the reason, such as a wrong clock" }
         number:
           type: integer

@@ -170,6 +170,7 @@ final class ClusterStateView implements ClusterInfo {
         Heartbeat heartbeat = info.heartbeat();
         Heartbeat.Node node = heartbeat.node();
         long silenceMillis = silenceMillis(info);
+        boolean catchingUp = node.number().stream().anyMatch(nodeList::isCatchingUp);
         return new NodeStatus(
                 new NodeStatus.Node(node.name(), node.number(), node.httpUrl(), node.zone(), node.release()),
                 role(node.role()),
@@ -177,7 +178,8 @@ final class ClusterStateView implements ClusterInfo {
                 silenceMillis,
                 stats(heartbeat, availability.health(silenceMillis) == NodeHealth.DOWN),
                 node.role() == Heartbeat.Role.CONTROLLER || heartbeat.eligibleForMillis() > 0,
-                info.impairments().describe(),
+                catchingUp,
+                info.impairments().describe(catchingUp),
                 info.impairments().disk(),
                 availability.health(silenceMillis) == NodeHealth.DOWN
                         ? DamageReport.NONE

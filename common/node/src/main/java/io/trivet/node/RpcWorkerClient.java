@@ -39,6 +39,11 @@ final class RpcWorkerClient implements WorkerClient {
     }
 
     @Override
+    public boolean isCatchingUp(int worker) {
+        return directory.health().isCatchingUp(worker);
+    }
+
+    @Override
     public boolean isSlow(int worker) {
         return directory.health().isSlow(worker);
     }

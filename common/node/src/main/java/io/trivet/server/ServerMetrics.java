@@ -5,6 +5,7 @@ import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.ZoneRisk;
 import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.ClusterInfo;
+import io.trivet.http.backend.NodeStatus;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.NodeList;
@@ -73,6 +74,10 @@ public final class ServerMetrics {
                 "Partitions with fewer live replicas than configured",
                 () -> countPartitions(
                         cluster, health -> health.underReplicated().count()));
+        metrics.gauge(
+                "workers.catching.up",
+                "Workers that are still getting the writes that they have missed",
+                () -> cluster.nodes().stream().filter(NodeStatus::catchingUp).count());
         metrics.gauge(
                 "partitions.zone.dependent",
                 "Partitions with a majority of their replicas in one of several zones",

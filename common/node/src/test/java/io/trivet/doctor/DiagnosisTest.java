@@ -83,6 +83,7 @@ final class DiagnosisTest {
                     9_000,
                     new NodeStatus.Stats(database, 0, 0, 0, mapVersion, 0, 0, 0),
                     number.isEmpty(),
+                    false,
                     "",
                     DiskLevel.OK,
                     damage);

@@ -52,6 +52,7 @@ final class UpkeepChecksTest {
                     0,
                     NodeStatus.Stats.UNKNOWN,
                     true,
+                    false,
                     "",
                     disk,
                     DamageReport.NONE);

@@ -71,6 +71,7 @@ class CliStatusTest {
         HEALTHY  | 4 | "number": 1, "leaving": true, "database": "shutting down", "replicas": 0
         DEGRADED | 8 | "version": "a worker that restarts"
         HEALTHY  | 4 | "version": "a new worker"
+        DEGRADED | 8 | "number": 1, "database": "ok", "replicas": 8, "catching_up": true, "impairment": "a reason"
         """)
     void theDataIsHealthyOnlyIfAllReplicasServe(String expected, int partitions, String second) {
         answers.put("/v1/cluster", """

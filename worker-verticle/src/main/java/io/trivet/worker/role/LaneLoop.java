@@ -4,6 +4,7 @@ import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.node.ClusterNode;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.transport.message.EventBusAddresses;
@@ -122,6 +123,7 @@ public final class LaneLoop {
                         .filter(each -> each.leadership().isVerified())
                         .count(),
                 leaders.stream().mapToInt(Leader::missedKeyCount).sum(),
+                leaders.stream().map(Leader::replicasBehind).reduce(WorkerSet.empty(), WorkerSet::union),
                 leaders.stream()
                         .mapToInt(each -> each.cache().keysInDoubt().size())
                         .sum(),

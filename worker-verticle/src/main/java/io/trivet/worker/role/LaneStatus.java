@@ -2,6 +2,7 @@ package io.trivet.worker.role;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.worker.store.PostgresStore;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.UUID;
  * @param syncedEpochs for each partition, the epoch in which its joining replicas were synced
  * @param verifiedPartitions the number of leaders that have verified their own rows
  * @param missedKeys the number of keys that some replica is known to have missed
+ * @param foundBehind the other workers that may lack many rows
  * @param seenLineages the lineages that other workers have reported since the last snapshot
  */
 record LaneStatus(
@@ -24,9 +26,19 @@ record LaneStatus(
         Map<Integer, Integer> syncedEpochs,
         int verifiedPartitions,
         int missedKeys,
+        WorkerSet foundBehind,
         int keysInDoubt,
         Optional<PostgresStore.Stats> storeStats,
         Map<UUID, DatabaseLineage> seenLineages) {
     static final LaneStatus NOT_STARTED = new LaneStatus(
-            Status.UNAVAILABLE, "the worker is starting", Map.of(), Map.of(), 0, 0, 0, Optional.empty(), Map.of());
+            Status.UNAVAILABLE,
+            "the worker is starting",
+            Map.of(),
+            Map.of(),
+            0,
+            0,
+            WorkerSet.empty(),
+            0,
+            Optional.empty(),
+            Map.of());
 }

@@ -77,7 +77,7 @@ final class LeaderlessPartitions {
     private long candidatesBefore(ClusterMap map, int partition, int self) {
         return map.leaderCandidates(partition)
                 .boxed()
-                .sorted(Comparator.comparing(nodes::isSlow))
+                .sorted(Comparator.comparing(nodes::isSlow).thenComparing(nodes::isCatchingUp))
                 .takeWhile(worker -> worker != self)
                 .filter(nodes::canLead)
                 .count();

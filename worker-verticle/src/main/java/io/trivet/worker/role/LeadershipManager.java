@@ -9,9 +9,9 @@ import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.IntConsumer;
 
 /**
@@ -74,6 +74,7 @@ final class LeadershipManager {
             return;
         }
         scheduler.schedule(INTERVAL_MILLIS, this::runRound);
+        membership.nodeList().setFoundBehind(state.foundBehind());
         Optional<ClusterMap> map = membership.maps().newest();
         needed = map.filter(newest -> shutdown.isNeeded(self.orElseThrow(), newest))
                 .isPresent();
@@ -125,10 +126,11 @@ final class LeadershipManager {
                 : Future.join(attempts).mapEmpty();
     }
 
-    private OptionalInt successor(int number, ClusterMap map, int partition) {
+    private Optional<Integer> successor(int number, ClusterMap map, int partition) {
         return map.leaderCandidates(partition)
                 .filter(worker -> worker != number && membership.nodeList().canLead(worker))
-                .findFirst();
+                .boxed()
+                .min(Comparator.comparing(membership.nodeList()::isCatchingUp));
     }
 
     /**

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 
 /**
  * Decides which partitions this worker should return to their preferred leaders, after a failover or a map change.
- * It also gives away the partitions that its {@link Impairments} affect, and gives none to an impaired worker. Every
- * change of leader delays some requests, so only a few partitions move at a time.
+ * It also gives away the partitions that its {@link Impairments} affect, and gives none to a worker that is impaired
+ * or catching up. Every change of leader delays some requests, so only a few partitions move at a time.
  */
 final class PreferredLeaderRestorer {
     /**
@@ -90,6 +90,7 @@ final class PreferredLeaderRestorer {
     private boolean isFit(int worker, int partition, long now) {
         return isStablyHealthy(worker, now)
                 && !nodes.isSlow(worker)
+                && !nodes.isCatchingUp(worker)
                 && nodes.liveWorker(worker)
                         .filter(node -> !node.impairments().affect(partition))
                         .isPresent();

@@ -46,7 +46,19 @@ final class ShutdownQuorumCheck {
                 .filter(assignment -> isNeeded(self, assignment.config(), others))
                 .count();
         boolean neededForMap = isNeeded(self, map.mapVoters(), others);
-        return partitions == 0 && !neededForMap ? Optional.empty() : Optional.of(describe(partitions, neededForMap));
+        return partitions == 0 && !neededForMap
+                ? objectionDuringCatchUp(self, map, others)
+                : Optional.of(describe(partitions, neededForMap));
+    }
+
+    /** A quorum with a worker that is catching up serves keys, but no lists until it has caught up. */
+    private Optional<String> objectionDuringCatchUp(int self, ClusterMap map, WorkerSet others) {
+        WorkerSet upToDate = WorkerSet.of(
+                others.stream().filter(other -> !nodes.isCatchingUp(other)).toArray());
+        return map.partitions().stream().anyMatch(assignment -> isNeeded(self, assignment.config(), upToDate))
+                ? Optional.of("Another worker is still catching up on missed writes, and lists would wait for it."
+                        + " This worker keeps running. Retry when 'trivet status' shows HEALTHY.")
+                : Optional.empty();
     }
 
     private static IntStream others(int self, ClusterMap map) {

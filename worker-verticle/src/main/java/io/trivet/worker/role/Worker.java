@@ -231,8 +231,12 @@ public final class Worker implements LineageSource {
     private Heartbeat heartbeat(WorkerState state) {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
         Impairments own = impairments.current();
+        // Release 1.2 would drop a heartbeat that names such workers.
+        boolean finalized =
+                membership.maps().newest().filter(ClusterMap::hasFourthVersion).isPresent();
+        WorkerSet behind = finalized ? state.foundBehind() : WorkerSet.empty();
         return node.heartbeat(
-                known, state.leadershipReport(own, membership.nodeList().foundSlow()), state.storeReport());
+                known, state.leadershipReport(own, membership.nodeList().foundSlow(), behind), state.storeReport());
     }
 
     /** Hands this node's duties to other nodes, or fails if a quorum needs it. */

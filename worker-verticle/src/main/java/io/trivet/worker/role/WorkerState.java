@@ -102,14 +102,15 @@ public final class WorkerState {
         leaving = value;
     }
 
-    PartitionReport leadershipReport(Impairments impairments, WorkerSet foundSlow) {
+    PartitionReport leadershipReport(Impairments impairments, WorkerSet foundSlow, WorkerSet foundBehind) {
         Map<Integer, Ballot> leaderships = new TreeMap<>();
         Map<Integer, Integer> synced = new TreeMap<>();
         laneStatuses.forEach(status -> {
             leaderships.putAll(status.leaderships());
             synced.putAll(status.syncedEpochs());
         });
-        return new PartitionReport(leaderships, synced, verifiedPartitions(), missedKeys(), impairments, foundSlow);
+        return new PartitionReport(
+                leaderships, synced, verifiedPartitions(), missedKeys(), impairments, foundSlow, foundBehind);
     }
 
     // The methods below are safe to call from any thread.
@@ -118,6 +119,10 @@ public final class WorkerState {
         return laneStatuses.stream()
                 .flatMap(status -> status.leaderships().keySet().stream())
                 .collect(Collectors.toSet());
+    }
+
+    WorkerSet foundBehind() {
+        return laneStatuses.stream().map(LaneStatus::foundBehind).reduce(WorkerSet.empty(), WorkerSet::union);
     }
 
     long bufferBytes() {

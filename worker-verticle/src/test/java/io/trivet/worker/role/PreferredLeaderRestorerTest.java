@@ -40,7 +40,7 @@ final class PreferredLeaderRestorerTest {
                 sample.cluster(),
                 Optional.of(MembershipSamples.lineage(0, incarnation, 0)),
                 mapVersion,
-                new Heartbeat.PartitionReport(Map.of(), Map.of(), 0, 0, ofZero, WorkerSet.empty()),
+                new Heartbeat.PartitionReport(Map.of(), Map.of(), 0, 0, ofZero, WorkerSet.empty(), WorkerSet.empty()),
                 sample.store(),
                 0,
                 0);

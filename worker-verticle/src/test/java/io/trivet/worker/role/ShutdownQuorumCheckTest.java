@@ -67,4 +67,14 @@ final class ShutdownQuorumCheckTest {
                 "Without this worker 1 partition would not be served, and the cluster map could not be changed",
                 objection().orElseThrow().split(":")[0]);
     }
+
+    @Test
+    void objectsWhileANeededWorkerIsCatchingUp() {
+        receiveHeartbeats(List.of(zero, two));
+        here.nodeList().setFoundBehind(WorkerSet.of(2));
+        assertEquals(
+                "Another worker is still catching up on missed writes",
+                objection().orElseThrow().split(",")[0]);
+        assertEquals(Optional.empty(), guard.objectionToLeaving(2, map, WorkerSet.of(0, 1)), "it may leave itself");
+    }
 }

@@ -33,7 +33,16 @@ final class WorkerStateTest {
     private static LaneStatus report(Status state, String reason, int partition, Map<UUID, DatabaseLineage> seen) {
         PostgresStore.Stats stats = new PostgresStore.Stats(1, 1, 10L * partition, 0, 0, 0, 0);
         return new LaneStatus(
-                state, reason, Map.of(partition, BALLOT), Map.of(partition, 1), 1, 5, 2, Optional.of(stats), seen);
+                state,
+                reason,
+                Map.of(partition, BALLOT),
+                Map.of(partition, 1),
+                1,
+                5,
+                WorkerSet.empty(),
+                2,
+                Optional.of(stats),
+                seen);
     }
 
     private static LaneStatus healthy(int partition) {
@@ -118,8 +127,14 @@ final class WorkerStateTest {
         workerState.updateLane(1, healthy(1));
         assertEquals(
                 new PartitionReport(
-                        Map.of(0, BALLOT, 1, BALLOT), Map.of(0, 1, 1, 1), 2, 10, Impairments.NONE, WorkerSet.empty()),
-                workerState.leadershipReport(Impairments.NONE, WorkerSet.empty()));
+                        Map.of(0, BALLOT, 1, BALLOT),
+                        Map.of(0, 1, 1, 1),
+                        2,
+                        10,
+                        Impairments.NONE,
+                        WorkerSet.empty(),
+                        WorkerSet.empty()),
+                workerState.leadershipReport(Impairments.NONE, WorkerSet.empty(), WorkerSet.empty()));
         assertEquals(Set.of(0, 1), workerState.ledPartitions());
     }
 

@@ -75,6 +75,7 @@ public record Heartbeat(
      * @param verifiedCount the number of partitions whose stored rows the leader has verified
      * @param missedWrites the number of keys that some replica is known to have missed
      * @param foundSlow the other workers that should not lead, in the view of this one; empty before that version too
+     * @param foundBehind the other workers that may lack many rows of these partitions; empty before cluster version 4
      */
     public record PartitionReport(
             Map<Integer, Ballot> leaderBallots,
@@ -82,9 +83,10 @@ public record Heartbeat(
             int verifiedCount,
             int missedWrites,
             Impairments impairments,
-            WorkerSet foundSlow) {
+            WorkerSet foundSlow,
+            WorkerSet foundBehind) {
         public static final PartitionReport NONE =
-                new PartitionReport(Map.of(), Map.of(), 0, 0, Impairments.NONE, WorkerSet.empty());
+                new PartitionReport(Map.of(), Map.of(), 0, 0, Impairments.NONE, WorkerSet.empty(), WorkerSet.empty());
     }
 
     /** The health of a worker's database. {@code LEAVING} means that the worker is stopping and no longer leads. */

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 public final class HeartbeatCodec {
     private static final int FORMAT = 1;
     private static final int FORMAT_WITH_IMPAIRMENTS = 2;
+    private static final int FORMAT_WITH_WORKERS_BEHIND = 3;
 
     private static final List<Role> ROLES = List.of(Role.WORKER, Role.CONTROLLER);
     private static final List<Status> STATUSES =
@@ -43,7 +44,7 @@ public final class HeartbeatCodec {
     public static Buffer encode(Heartbeat heartbeat) {
         ByteWriter out = new ByteWriter();
         writeHeader(out, heartbeat.header());
-        out.writeByte(hasImpairments(heartbeat.partitions()) ? FORMAT_WITH_IMPAIRMENTS : FORMAT);
+        out.writeByte(formatOf(heartbeat.partitions()));
         writeNode(out, heartbeat.node());
         out.writeOptional(heartbeat.lineage(), HeartbeatCodec::writeLineage);
         out.writeVarint(heartbeat.mapVersion());
@@ -59,13 +60,13 @@ public final class HeartbeatCodec {
         ByteReader in = new ByteReader(body.getBytes());
         Header header = readHeader(in);
         int format = in.readByte();
-        require(format == FORMAT || format == FORMAT_WITH_IMPAIRMENTS, "unknown heartbeat format");
+        require(format >= FORMAT && format <= FORMAT_WITH_WORKERS_BEHIND, "unknown heartbeat format");
         Heartbeat heartbeat = new Heartbeat(
                 readNode(in, header),
                 header.cluster(),
                 in.readOptional(HeartbeatCodec::readLineage),
                 in.readVarint(),
-                readPartitionReport(in, format == FORMAT_WITH_IMPAIRMENTS),
+                readPartitionReport(in, format),
                 readStoreReport(in),
                 in.readVarint(),
                 in.readVarint());
@@ -127,7 +128,7 @@ public final class HeartbeatCodec {
         out.writeMap(report.syncedEpochs(), ByteWriter::writePartition, (to, epoch) -> to.writeVarint(epoch));
         out.writeVarint(report.verifiedCount());
         out.writeVarint(report.missedWrites());
-        if (hasImpairments(report)) {
+        if (formatOf(report) >= FORMAT_WITH_IMPAIRMENTS) {
             out.writeBoolean(report.impairments().wrongClock());
             out.writeBoolean(report.impairments().slow());
             out.writeList(new TreeSet<>(report.impairments().damagedPartitions()), ByteWriter::writePartition);
@@ -135,25 +136,40 @@ public final class HeartbeatCodec {
             out.writeVarint(report.impairments().damage().rows());
             out.writeVarint(report.impairments().damage().unrepairableRows());
             out.writeVarint(report.impairments().damage().keysInDoubt());
-            out.writeList(report.foundSlow().stream().boxed().toList(), (to, worker) -> to.writeVarint(worker));
+            writeWorkers(out, report.foundSlow());
+        }
+        if (formatOf(report) >= FORMAT_WITH_WORKERS_BEHIND) {
+            writeWorkers(out, report.foundBehind());
         }
     }
 
-    private static boolean hasImpairments(PartitionReport report) {
-        return !report.impairments().equals(Impairments.NONE)
-                || !report.foundSlow().isEmpty();
+    private static int formatOf(PartitionReport report) {
+        if (!report.foundBehind().isEmpty()) {
+            return FORMAT_WITH_WORKERS_BEHIND;
+        }
+        return report.impairments().equals(Impairments.NONE)
+                        && report.foundSlow().isEmpty()
+                ? FORMAT
+                : FORMAT_WITH_IMPAIRMENTS;
     }
 
-    private static PartitionReport readPartitionReport(ByteReader in, boolean hasImpairments) {
+    private static void writeWorkers(ByteWriter out, WorkerSet workers) {
+        out.writeList(workers.stream().boxed().toList(), (to, worker) -> to.writeVarint(worker));
+    }
+
+    private static PartitionReport readPartitionReport(ByteReader in, int format) {
         return new PartitionReport(
                 in.readMap(ByteReader::readPartition, ByteReader::readBallot),
                 in.readMap(ByteReader::readPartition, each -> each.readVarint(Integer.MAX_VALUE)),
                 in.readVarint(Integer.MAX_VALUE),
                 in.readVarint(Integer.MAX_VALUE),
-                hasImpairments ? readImpairments(in) : Impairments.NONE,
-                hasImpairments
-                        ? WorkerSet.copyOf(in.readList(1, each -> each.readVarint(WorkerSet.MAX_NUMBER)))
-                        : WorkerSet.empty());
+                format >= FORMAT_WITH_IMPAIRMENTS ? readImpairments(in) : Impairments.NONE,
+                format >= FORMAT_WITH_IMPAIRMENTS ? readWorkers(in) : WorkerSet.empty(),
+                format >= FORMAT_WITH_WORKERS_BEHIND ? readWorkers(in) : WorkerSet.empty());
+    }
+
+    private static WorkerSet readWorkers(ByteReader in) {
+        return WorkerSet.copyOf(in.readList(1, each -> each.readVarint(WorkerSet.MAX_NUMBER)));
     }
 
     private static Impairments readImpairments(ByteReader in) {

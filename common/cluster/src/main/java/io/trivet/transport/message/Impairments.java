@@ -23,7 +23,7 @@ public record Impairments(
     }
 
     /** Returns the reasons for an operator, or an empty text. The disk has its own reports. */
-    public String describe() {
+    public String describe(boolean catchingUp) {
         List<String> reasons = new ArrayList<>();
         if (wrongClock) {
             reasons.add("its clock is wrong");
@@ -33,6 +33,9 @@ public record Impairments(
         }
         if (!damagedPartitions.isEmpty()) {
             reasons.add("its database has had damage in " + damagedPartitions.size() + " of its partitions");
+        }
+        if (catchingUp) {
+            reasons.add("it is catching up on missed writes");
         }
         return String.join(", and ", reasons);
     }

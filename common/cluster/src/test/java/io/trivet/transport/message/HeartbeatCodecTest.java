@@ -114,7 +114,13 @@ class HeartbeatCodecTest {
             synced.put(samples.partition(), samples.natural());
         }
         return new PartitionReport(
-                leads, synced, samples.natural(), samples.natural(), Impairments.NONE, WorkerSet.empty());
+                leads,
+                synced,
+                samples.natural(),
+                samples.natural(),
+                Impairments.NONE,
+                WorkerSet.empty(),
+                WorkerSet.empty());
     }
 
     private StoreReport store() {

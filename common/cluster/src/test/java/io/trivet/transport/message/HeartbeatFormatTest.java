@@ -62,19 +62,43 @@ final class HeartbeatFormatTest {
         file.verify();
     }
 
+    @Test
+    void workersBehind() throws IOException {
+        SampleFile file = new SampleFile(4, "heartbeats");
+        file.add(
+                FORMAT,
+                "behind",
+                heartbeat(
+                        Heartbeat.Role.WORKER,
+                        Heartbeat.Status.HEALTHY,
+                        Impairments.NONE,
+                        WorkerSet.of(1),
+                        WorkerSet.of(2, 4)));
+        file.verify();
+    }
+
     private static Heartbeat heartbeat(Heartbeat.Role role, Heartbeat.Status status) {
         return heartbeat(role, status, Impairments.NONE, WorkerSet.empty());
     }
 
     private static Heartbeat heartbeat(
             Heartbeat.Role role, Heartbeat.Status status, Impairments impairments, WorkerSet foundSlow) {
+        return heartbeat(role, status, impairments, foundSlow, WorkerSet.empty());
+    }
+
+    private static Heartbeat heartbeat(
+            Heartbeat.Role role,
+            Heartbeat.Status status,
+            Impairments impairments,
+            WorkerSet foundSlow,
+            WorkerSet foundBehind) {
         return new Heartbeat(
                 new Heartbeat.Node(role, "w1", "session", OptionalInt.of(3), 2, "http://w1:8000", "east", RELEASE),
                 Optional.of(new Heartbeat.Cluster(new UUID(1, 2), 1)),
                 Optional.of(LINEAGE),
                 40,
                 new Heartbeat.PartitionReport(
-                        Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8, impairments, foundSlow),
+                        Map.of(-1, OLDER_BALLOT, 5, BALLOT), Map.of(5, 6), 7, 8, impairments, foundSlow, foundBehind),
                 new Heartbeat.StoreReport(status, "reason", 900, 10, 11),
                 12,
                 13);

@@ -59,7 +59,7 @@ public final class Gateway {
         this.attemptTimeout = new AttemptTimeout(settings.attempts(), scheduler);
         this.suspects = new SuspectWorkers(settings.suspicion(), scheduler, workers::isSlow);
         this.maps = new ClusterMapCache(scheduler, workers, settings.mapFetchTimeoutMillis());
-        this.router = new LeaderRouter(maps, suspects);
+        this.router = new LeaderRouter(maps, suspects, workers::isCatchingUp);
     }
 
     /** Adopts a chosen cluster map, unless the gateway already has the same or a newer version. */

@@ -10,16 +10,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 
 /** Chooses the worker for the next attempt, and whether to ask it for a failover. Routing requires a cluster map. */
 final class LeaderRouter {
     private final ClusterMapCache maps;
     private final SuspectWorkers suspects;
+    private final IntPredicate isCatchingUp;
     private final LeaderCache leaders = new LeaderCache();
 
-    LeaderRouter(ClusterMapCache maps, SuspectWorkers suspects) {
+    LeaderRouter(ClusterMapCache maps, SuspectWorkers suspects, IntPredicate isCatchingUp) {
         this.maps = maps;
         this.suspects = suspects;
+        this.isCatchingUp = isCatchingUp;
     }
 
     int partition(Bytes key) {
@@ -58,7 +61,7 @@ final class LeaderRouter {
     Route toLeader(int partition) {
         int leader = leader(partition);
         if (suspects.isSuspect(leader) && !suspects.tryProbe(leader)) {
-            int next = nextVoter(partition, leader);
+            int next = successor(partition, leader);
             return suspects.isSuspect(next) ? new Route(leader, false) : failoverTo(partition, next);
         }
         return new Route(leader, false);
@@ -66,7 +69,7 @@ final class LeaderRouter {
 
     /** Routes to the next voter and asks it for a failover, unless it is the leader. */
     Route toVoterAfter(int partition, int worker) {
-        return failoverTo(partition, nextVoter(partition, worker));
+        return failoverTo(partition, successor(partition, worker));
     }
 
     /**
@@ -78,7 +81,16 @@ final class LeaderRouter {
             return new Route(hint, looping);
         }
         int leader = leader(partition);
-        return leader != rejectedBy && !looping ? new Route(leader, false) : toVoterAfter(partition, rejectedBy);
+        return leader != rejectedBy && !looping
+                ? new Route(leader, false)
+                : failoverTo(partition, nextVoter(partition, rejectedBy));
+    }
+
+    /** Chooses the voter that replaces a silent worker. A voter that is catching up is the second choice. */
+    private int successor(int partition, int silent) {
+        int first = nextVoter(partition, silent);
+        int second = isCatchingUp.test(first) ? nextVoter(partition, first) : first;
+        return second == silent || suspects.isSuspect(second) ? first : second;
     }
 
     private Route failoverTo(int partition, int worker) {

@@ -29,6 +29,11 @@ public interface WorkerClient {
         return false;
     }
 
+    /** Whether the worker is still getting the writes that it has missed. */
+    default boolean isCatchingUp(int worker) {
+        return false;
+    }
+
     default RoundTrips roundTrips() {
         return RoundTrips.NONE;
     }

@@ -106,7 +106,9 @@ class SuspectWorkersTest {
                 new SuspectWorkers(new GatewaySettings.Suspicion(1, 1_000), fixture.scheduler, worker -> false);
         ClusterMapCache maps = new ClusterMapCache(fixture.scheduler, fixture, 1_000);
         maps.update(GatewayFixture.MAP);
-        LeaderRouter routing = new LeaderRouter(maps, suspects);
+        LeaderRouter avoidingOne = new LeaderRouter(maps, suspects, catchingUp -> catchingUp == 1);
+        assertEquals(new LeaderRouter.Route(2, true), avoidingOne.toVoterAfter(0, 0));
+        LeaderRouter routing = new LeaderRouter(maps, suspects, catchingUp -> false);
         assertEquals(new LeaderRouter.Route(1, true), routing.toVoterAfter(0, 0));
         suspects.onTimeout(1);
         assertEquals(new LeaderRouter.Route(2, true), routing.toVoterAfter(0, 0));

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
  *
  * @param heartbeatAgeMillis 0 for this node, {@link #NEVER_HEARD} if no heartbeat has arrived
  * @param runsController also true for a worker with both roles, until it leaves
+ * @param catchingUp whether the worker is still getting the writes that it has missed
  * @param impairment the reason why the worker avoids leading, or an empty text
  */
 public record NodeStatus(
@@ -24,6 +25,7 @@ public record NodeStatus(
         long heartbeatAgeMillis,
         Stats stats,
         boolean runsController,
+        boolean catchingUp,
         String impairment,
         DiskLevel disk,
         DamageReport damage) {
@@ -37,6 +39,7 @@ public record NodeStatus(
                 heartbeatAgeMillis,
                 stats,
                 role == Role.CONTROLLER,
+                false,
                 "",
                 DiskLevel.OK,
                 DamageReport.NONE);

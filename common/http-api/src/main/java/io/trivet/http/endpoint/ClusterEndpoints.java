@@ -164,6 +164,9 @@ public final class ClusterEndpoints {
         if (status.isLeaving()) {
             json.put("leaving", true);
         }
+        if (status.catchingUp()) {
+            json.put("catching_up", true);
+        }
         if (status.disk() != DiskLevel.OK) {
             json.put("disk", status.disk().label());
         }

@@ -15,6 +15,9 @@ final class NodeMutants {
                     "nobody elects a leader for an idle partition",
                     in("LeaderlessPartitions").remove("due.add(partition);")),
             Mutant.of(
+                    "a worker gets its partitions back before it has caught up",
+                    in("PreferredLeaderRestorer").remove("&& !nodes.isCatchingUp(worker)")),
+            Mutant.of(
                     "a controller stops maintaining the map after a failed change",
                     in("ClusterMapManager")
                             .replace(".onComplete(done -> changing = false)", ".onSuccess(done -> changing = false)")),

@@ -31,6 +31,7 @@ record HealingCheck(NodeCluster cluster) {
             if (!cluster.workers().stream()
                     .allMatch(worker -> worker.number()
                             .filter(number -> known.canLead(number) && !known.isSlow(number))
+                            .filter(number -> !known.isCatchingUp(number))
                             .isPresent())) {
                 return Optional.of(node + " misses a healthy worker");
             }

@@ -22,6 +22,7 @@ public final class NodeSimulation {
 
     private static final long POLL_MILLIS = 500;
     private static final int SINGLE_FAULTS = 3;
+    private static final int SEEDS_PER_LONG_OUTAGE = 25;
 
     private enum Kind {
         /** Faults overlap. */
@@ -30,6 +31,8 @@ public final class NodeSimulation {
         EARLY_FAULTS,
         /** Each fault hits a healthy cluster, so no request to another node may fail. */
         SINGLE_FAULTS,
+        /** A worker returns after it has missed many writes. */
+        LONG_OUTAGE,
         /** Two workers lose their disks, and an operator recovers the cluster. */
         RECOVERY
     }
@@ -41,9 +44,10 @@ public final class NodeSimulation {
 
     private NodeSimulation(long seed, RunOptions options) {
         this.random = new SeededRandom(seed);
-        this.kind = random.oneIn(16)
+        Kind drawn = random.oneIn(16)
                 ? Kind.RECOVERY
                 : random.pick(List.of(Kind.MANY_FAULTS, Kind.MANY_FAULTS, Kind.EARLY_FAULTS, Kind.SINGLE_FAULTS));
+        this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : drawn;
         RunProfile profile =
                 RunProfile.ofNodes(random, options.operations() / (kind == Kind.SINGLE_FAULTS ? SINGLE_FAULTS : 1));
         this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, options.traced());
@@ -64,6 +68,10 @@ public final class NodeSimulation {
         }
         switch (kind) {
             case SINGLE_FAULTS -> IntStream.range(0, SINGLE_FAULTS).forEach(round -> runSingleFault());
+            case LONG_OUTAGE -> {
+                runClients();
+                new LongOutage(cluster).run();
+            }
             case RECOVERY -> runRecovery();
             default -> {
                 nemesis.start();

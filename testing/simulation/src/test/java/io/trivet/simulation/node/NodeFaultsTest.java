@@ -88,4 +88,11 @@ final class NodeFaultsTest {
         assertEquals(excused, cluster.counters().undetectableRestores);
         assertNotSame(database, victim.database().orElseThrow(), "the worker is refilled in both cases");
     }
+
+    @Test
+    void aReturningWorkerLeadsOnlyAfterItHasCaughtUp() {
+        new LongOutage(cluster).run();
+        run(35_000);
+        assertEquals(Optional.empty(), new HealingCheck(cluster).problem());
+    }
 }

@@ -71,7 +71,9 @@ public final class StatusCommands {
         private void print(ClusterStatus cluster, Map<String, JsonObject> damage, List<JsonObject> impaired) {
             Partitions partitions = cluster.partitions();
             int unavailable = partitions.unavailable();
-            boolean degraded = partitions.underReplicated() > 0 || !allReplicasServe(cluster);
+            boolean degraded = partitions.underReplicated() > 0
+                    || !allReplicasServe(cluster)
+                    || impaired.stream().anyMatch(node -> node.containsKey("catching_up"));
             AlignedTable table = new AlignedTable()
                     .row("Data", unavailable > 0 ? "UNAVAILABLE" : health(degraded, damage))
                     .row("Workers", countWorkers(cluster))

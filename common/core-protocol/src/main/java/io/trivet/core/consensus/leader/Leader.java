@@ -27,6 +27,7 @@ import io.trivet.core.history.HistoryRules;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.sharing.SharingCache;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Optional;
 
@@ -114,6 +115,11 @@ public final class Leader {
     /** Returns how many keys await repair, summed over the replicas. */
     public int missedKeyCount() {
         return sent.missed().size();
+    }
+
+    /** Returns the other replicas that may lack many rows. */
+    public WorkerSet replicasBehind() {
+        return maintenance.replicasBehind();
     }
 
     public Leadership leadership() {

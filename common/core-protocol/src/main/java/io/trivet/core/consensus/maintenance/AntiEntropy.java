@@ -20,12 +20,17 @@ import java.util.function.IntFunction;
 final class AntiEntropy {
     private static final ConsensusException ROWS_IN_DOUBT = new ConsensusException("some rows are in doubt");
 
+    /** A healthy replica misses a few writes too, when it answers late. */
+    private static final int MANY_REPAIRS = 100;
+
     private final Leadership leadership;
     private final KeyCache cache;
     private final MissedWrites missedWrites;
     private final IntFunction<KeyRepair> repairs;
     private final ScanThrottle throttle;
     private Ballot lastCompletedUnder = Ballot.NONE;
+    private WorkerSet behind = WorkerSet.empty();
+    private int repairedKeys;
 
     AntiEntropy(
             Leadership leadership,
@@ -71,12 +76,21 @@ final class AntiEntropy {
         return ballot.isBelow(lastCompletedUnder);
     }
 
+    /** Returns the other replicas that were unavailable or lacked many rows, and have not caught up since. */
+    WorkerSet behind() {
+        WorkerSet removed = behind.minus(leadership.proposer().replicas());
+        return behind.minus(removed).without(leadership.env().self());
+    }
+
     /** Probes first, so that an unavailable replica does not occupy the {@link ScanThrottle}. */
     private Future<Void> catchUp(int worker) {
         KeyRepair repair = repairs.apply(worker);
+        repairedKeys = 0;
         return repair.probe()
+                .onFailure(cause -> behind = repair.proposer().hasEnded() ? behind : behind.with(worker))
                 .compose(available -> repairRecordedKeys(repair, worker))
                 .compose(done -> compareIfNeeded(repair, worker))
+                .onSuccess(done -> behind = needsComparison(worker) ? behind : behind.without(worker))
                 .compose(done ->
                         repair.hasLeftRowsInDoubt() ? Future.failedFuture(ROWS_IN_DOUBT) : Future.succeededFuture());
     }
@@ -85,8 +99,15 @@ final class AntiEntropy {
         Map<Bytes, RowStamp> left = new LinkedHashMap<>(missedWrites.take(worker));
         return FutureSequence.forEachInBatches(
                         List.copyOf(left.keySet()),
-                        key -> repair.repairOrPostpone(key).onSuccess(done -> left.remove(key)))
+                        key -> repairKey(repair, worker, key).onSuccess(done -> left.remove(key)))
                 .onFailure(cause -> left.forEach((key, stamp) -> missedWrites.add(worker, key, stamp)));
+    }
+
+    private Future<Void> repairKey(KeyRepair repair, int worker, Bytes key) {
+        if (++repairedKeys == MANY_REPAIRS) {
+            behind = behind.with(worker);
+        }
+        return repair.repairOrPostpone(key);
     }
 
     private boolean needsComparison(int worker) {
@@ -106,7 +127,8 @@ final class AntiEntropy {
         return cache.storeAllLocally()
                 .compose(stored -> worker == leadership.env().self()
                         ? Future.succeededFuture()
-                        : repair.comparison(throttle, repair::repairOrPostpone).run())
+                        : repair.comparison(throttle, key -> repairKey(repair, worker, key))
+                                .run())
                 .onFailure(cause -> missedWrites.requireComparison(worker));
     }
 }

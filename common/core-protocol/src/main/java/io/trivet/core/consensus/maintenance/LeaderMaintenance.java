@@ -62,6 +62,10 @@ public final class LeaderMaintenance {
         return result;
     }
 
+    public WorkerSet replicasBehind() {
+        return antiEntropy.behind();
+    }
+
     /** Starts the next pass without waiting for the interval. */
     public void runSoon() {
         if (running) {

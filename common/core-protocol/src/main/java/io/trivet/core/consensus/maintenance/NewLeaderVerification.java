@@ -8,12 +8,14 @@ import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.KeyQueue;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.KeySelection;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Ensures that a new leader's local replica stores the chosen row of every key. Afterwards, the leader can list
@@ -84,12 +86,20 @@ final class NewLeaderVerification {
         return new ReplicaComparison(leadership, throttle, proposer, workers, this::learn);
     }
 
-    /** Waits until the local replica and a quorum have answered. Joining replicas are asked last. */
+    /** Waits until the local replica and a quorum have answered. Replicas that lack many rows are asked last. */
     private Future<Void> findQuorum() {
         WorkerSet filled = withoutJoining(proposer.replicas());
+        WorkerHealth health = leadership.env().client().health();
+        WorkerSet upToDate = WorkerSet.of(filled.stream()
+                        .filter(worker -> !health.isCatchingUp(worker))
+                        .toArray())
+                .with(leadership.env().self());
         return RetryingRequest.sendInTurn(
                 proposer,
-                proposer.isQuorum(filled) ? filled : proposer.replicas(),
+                Stream.of(upToDate, filled)
+                        .filter(proposer::isQuorum)
+                        .findFirst()
+                        .orElse(proposer.replicas()),
                 proposer.confirmRequest(),
                 leadership.settings().times().quorumTimeoutMillis(),
                 (worker, response) -> {

@@ -12,6 +12,11 @@ public interface WorkerHealth {
         return false;
     }
 
+    /** Whether the worker is still getting the writes that it has missed. As a leader, it could not list its keys. */
+    default boolean isCatchingUp(int worker) {
+        return false;
+    }
+
     /** Returns the level that the worker reports, or OK if the worker is silent. */
     default DiskLevel disk(int worker) {
         return DiskLevel.OK;

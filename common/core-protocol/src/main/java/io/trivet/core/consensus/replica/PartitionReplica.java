@@ -137,7 +137,12 @@ final class PartitionReplica {
 
     private boolean isPreferredInNewEpoch() {
         return preferredLeader == env.self()
+                && !isCatchingUp()
                 && Ballot.max(ballots.highest(), acceptor.promise()).epoch() < config().epoch();
+    }
+
+    private boolean isCatchingUp() {
+        return env.client().health().isCatchingUp(env.self());
     }
 
     boolean hasConfig() {
@@ -231,7 +236,10 @@ final class PartitionReplica {
     }
 
     private void leadIfLeaderless() {
-        if (mayLead() && leader.isEmpty() && acceptor.promise().epoch() < config().epoch()) {
+        if (mayLead()
+                && leader.isEmpty()
+                && !isCatchingUp()
+                && acceptor.promise().epoch() < config().epoch()) {
             tryToLead();
         }
     }
