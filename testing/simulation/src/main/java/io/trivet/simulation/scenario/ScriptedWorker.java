@@ -140,6 +140,10 @@ final class ScriptedWorker {
         knownAsDown = true;
     }
 
+    void markAsUp() {
+        knownAsDown = false;
+    }
+
     void restart() {
         replica.close("the worker restarts");
         replica = startAnother();

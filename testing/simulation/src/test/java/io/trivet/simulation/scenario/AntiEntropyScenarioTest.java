@@ -65,6 +65,23 @@ class AntiEntropyScenarioTest {
         assertTrue(compared.contains(C));
     }
 
+    /** C's late answer removes the missed write, so no repair is left that could end the state. */
+    @Test
+    void aReplicaThatHasAnsweredLateDoesNotStayBehind() {
+        ScriptedCluster cluster = new ScriptedCluster(new Maintenance(1_000, 0, NEVER_AGAIN, NEVER_AGAIN));
+        cluster.lead(A);
+        cluster.run(5_000);
+        cluster.hold(message -> message.to() == C && message.isRequest(ReplicaRequest.Accept.class));
+        cluster.worker(C).markAsDown();
+        cluster.worker(A).put("k", "v");
+        cluster.run(5_000);
+        assertTrue(cluster.worker(A).leader().replicasBehind().contains(C));
+        cluster.worker(C).markAsUp();
+        cluster.release();
+        cluster.run(5_000);
+        assertTrue(cluster.worker(A).leader().replicasBehind().isEmpty());
+    }
+
     /** A probes C under the old config. The probe fails, and the next pass must start without the usual pause. */
     @Test
     void aReplicaChangeDoesNotWaitForTheRunningPass() {

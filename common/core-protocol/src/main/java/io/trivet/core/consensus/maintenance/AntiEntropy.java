@@ -56,7 +56,7 @@ final class AntiEntropy {
         // A write that started under an earlier config may have recorded a replica that is now removed.
         missedWrites.retainReplicas(replicas);
         List<Integer> lagging = replicas.stream()
-                .filter(worker -> missedWrites.hasKeys(worker) || needsComparison(worker))
+                .filter(worker -> missedWrites.hasKeys(worker) || needsComparison(worker) || behind.contains(worker))
                 .boxed()
                 .toList();
         List<Integer> failed = new ArrayList<>();
