@@ -588,6 +588,18 @@
         <checkstyle.skip>true</checkstyle.skip>
       </properties>
     </profile>
+    <!-- Keeps the cases for which docs/reference/faults.md names a test, and leaves out some others: .ci/run faults -->
+    <profile>
+      <id>short</id>
+      <activation>
+        <property>
+          <name>short</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long,not-short</excludedGroups>
+      </properties>
+    </profile>
     <!-- Makes the slow tests longer and stricter, for an idle machine: ./mvnw verify -Pfull -Dlong -->
     <profile>
       <id>long</id>

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -97,6 +98,7 @@ class BackupIT {
 
     @Test
     @Order(1)
+    @Tag("not-short")
     void keepsTheNewestBackupsInS3() throws IOException {
         try (MinioServer minio = new MinioServer(directory)) {
             environment.putAll(minio.awaitReady());

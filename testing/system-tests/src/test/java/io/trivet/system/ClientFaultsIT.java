@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.api.ReadOptions;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
+import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetClusterOptions;
 import io.trivet.local.tools.StallMonitor;
@@ -26,12 +28,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients of the library increment counters while nodes are killed and paused in turn. */
+/**
+ * Clients of the library increment counters while a worker crashes. With {@code -Dlong}, all nodes are killed and
+ * paused in turn, and the test also limits how long the clients wait.
+ */
 final class ClientFaultsIT {
-    private static final int CLIENTS = 64;
+    private static final int CLIENTS = TestRun.LONG ? 64 : 8;
     private static final List<String> COUNTERS =
             IntStream.range(0, 1_000).mapToObj(number -> "counter/" + number).toList();
     private static final int MINUTES = Integer.getInteger("minutes", 10);
@@ -59,10 +63,10 @@ final class ClientFaultsIT {
     private volatile boolean stopped;
 
     @Test
-    @Tag("long")
     void countersStayExactAndClientsAreServed() throws TimeoutException, IOException {
-        TrivetClusterOptions options =
-                new TrivetClusterOptions().setWorkers(4).setControllers(2).setRealistic(true);
+        TrivetClusterOptions options = TestRun.LONG
+                ? new TrivetClusterOptions().setWorkers(4).setControllers(2).setRealistic(true)
+                : new TrivetClusterOptions().setWorkers(3).setControllers(1);
         StallMonitor stalls =
                 StallMonitor.ofJvm((from, until) -> longestStallNanos.accumulateAndGet(until - from, Math::max));
         try (stalls;
@@ -88,10 +92,14 @@ final class ClientFaultsIT {
         List<Future<Void>> loops = IntStream.range(0, CLIENTS)
                 .mapToObj(number -> Future.<Void>future(ended -> increment(number, clients.get(number), ended)))
                 .toList();
-        TimedWait.sleep(WARM_UP);
+        TimedWait.sleep(TestRun.LONG ? WARM_UP : Duration.ZERO);
         int from = tally.seconds();
-        for (int round = 0; round < MIN_ROUNDS || tally.seconds() - from < MINUTES * 60; round++) {
-            causeFault(cluster, round);
+        if (TestRun.LONG) {
+            for (int round = 0; round < MIN_ROUNDS || tally.seconds() - from < MINUTES * 60; round++) {
+                causeFault(cluster, round);
+            }
+        } else {
+            crashAWorker(cluster, clients.get(0));
         }
         int until = tally.seconds();
         stopped = true;
@@ -110,6 +118,20 @@ final class ClientFaultsIT {
             tally.record(number, key, System.nanoTime() - startNanos, result);
             increment(number, client, ended);
         });
+    }
+
+    private void crashAWorker(TrivetCluster cluster, TrivetClient reader) {
+        awaitAllClientsServed();
+        cluster.kill(cluster.leaderOf(COUNTERS.get(0)));
+        awaitAllClientsServed();
+        read(reader, COUNTERS.get(0));
+        cluster.heal();
+        awaitAllClientsServed();
+    }
+
+    private void awaitAllClientsServed() {
+        int from = tally.seconds() + 1;
+        Waits.awaitInCluster(() -> tally.allSucceededSince(from));
     }
 
     /** Workers and controllers take turns. Within 16 rounds, each node is both killed and paused. */
@@ -150,9 +172,12 @@ final class ClientFaultsIT {
         System.out.printf(
                 "Client-seconds without a success: %,d of %,d, or %.1f of 1,000; %d allowed%n",
                 missed, CLIENTS * seconds, perThousand, TOLERATED_PER_THOUSAND);
+        assertEquals(List.of(), wrong);
+        assertEquals(Optional.empty(), tally.untypedFailure());
+        if (!TestRun.LONG) {
+            return;
+        }
         assertAll(
-                () -> assertEquals(List.of(), wrong),
-                () -> assertEquals(Optional.empty(), tally.untypedFailure()),
                 () -> assertTrue(
                         tally.longestCall().compareTo(TIMEOUT.plus(TIMER_DELAY).plus(stall)) <= 0,
                         "A call took longer than its timeout."),

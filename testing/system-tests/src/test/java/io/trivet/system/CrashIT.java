@@ -45,13 +45,15 @@ class CrashIT {
             fixture.load().awaitEveryKeyServed();
 
             withFault("the PostgreSQL of w3 paused", "pause pg3", this::writeAndReadAll, "unpause pg3");
-            // In the short form, HealingIT and LinkedSitesIT kill single nodes.
+            // Without -Dlong, HealingIT and LinkedSitesIT kill single nodes.
             if (TestRun.LONG) {
                 withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
                 withFault("the only controller killed", "kill c1", () -> {}, "start c1");
             }
             killEverything();
-            sendMalformedRequests();
+            if (!TestRun.SHORT) {
+                sendMalformedRequests();
+            }
             fixture.assertLinearizable();
         });
     }

@@ -3,6 +3,7 @@ package io.trivet.system;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.system.cluster.ClientEventLoop;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +93,9 @@ class DamagedPagesIT {
     void survivesChosenDamage() throws IOException {
         nodes.forEach(keys::awaitSettled);
         aLostPageHeals();
+        if (TestRun.SHORT) {
+            return;
+        }
         flippedBitsDoNotStopTheRefillOfAnotherNode();
 
         files.whileRunning(() -> assertTrue(files.damageRandomPage("partitions", Kind.ZEROS)));
@@ -129,6 +134,7 @@ class DamagedPagesIT {
     }
 
     @Test
+    @Tag("not-short")
     void survivesRandomDamage() throws IOException {
         ScheduledFuture<?> writes = writer.scheduleWithFixedDelay(keys::writeSome, 0, 50, TimeUnit.MILLISECONDS);
         Waits.within(Duration.ofSeconds(90))

@@ -80,8 +80,10 @@ class HealingIT {
             load.start();
             load.awaitEveryKeyServed();
             loseWorker();
-            replaceWorker();
-            // In the short form, kubernetes-test and AddRemoveWorkersIT add and remove workers.
+            if (!TestRun.SHORT) {
+                replaceWorker();
+            }
+            // Without -Dlong, kubernetes-test and AddRemoveWorkersIT add and remove workers.
             if (TestRun.LONG) {
                 growByTwo();
                 shrinkByTwo();
@@ -97,7 +99,10 @@ class HealingIT {
                     .awaitThreeReplicas(BulkKeys.PREFIX, fixture.bulkKeys().values());
             fixture.log("Every key is on exactly three workers, with the same stamp and value.");
             fixture.assertLinearizable();
-            seconds.assertAvailable();
+            // The short form has so few seconds that one stall of the machine would exceed the allowed share.
+            if (!TestRun.SHORT) {
+                seconds.assertAvailable();
+            }
         });
     }
 

@@ -3,6 +3,7 @@ package io.trivet.system;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.cluster.ClockOffset;
@@ -61,8 +62,10 @@ class ImpairedWorkerIT {
             fixture.start("Starting a new cluster in " + cluster.location());
             fixture.writeThroughEveryNode();
             survivesAWrongClock();
-            survivesLostRows();
-            scrubsDuringAFailover();
+            if (!TestRun.SHORT) {
+                survivesLostRows();
+                scrubsDuringAFailover();
+            }
         });
     }
 

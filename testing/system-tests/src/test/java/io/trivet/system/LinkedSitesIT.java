@@ -80,7 +80,9 @@ class LinkedSitesIT {
         assertFalse(eu.run("trivet backup --to home.backup").exits(0).messages().contains("copies"));
         assertTrue(us.run("trivet backup inspect backups/ --versions").output().matches("(?s)(?=.*ripe).*sweet.*"));
         moveTheHome();
-        breakNodes();
+        if (!TestRun.SHORT) {
+            breakNodes();
+        }
         restoreTheHome();
 
         writers.forEach(SiteWriter::stop);

@@ -64,8 +64,10 @@ class ReconnectIT {
         client.watch("round").await().handler(event -> watched.add(event.key()));
         awaitServed("No fault", all);
 
-        LoopbackCut.during(all, () -> TimedWait.sleep(OUTAGE));
-        awaitServed("All links were down", all);
+        if (!TestRun.SHORT) {
+            LoopbackCut.during(all, () -> TimedWait.sleep(OUTAGE));
+            awaitServed("All links were down", all);
+        }
 
         cluster.pause(List.of(last.name()));
         TimedWait.sleep(EVICTION);

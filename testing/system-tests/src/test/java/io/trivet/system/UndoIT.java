@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
@@ -154,7 +155,7 @@ class UndoIT {
         Instant time = Instant.now();
         String good = trivet("list many/ --values").output();
         assertEquals(MANY_KEYS, good.lines().count());
-        for (boolean pause : List.of(false, true)) {
+        for (boolean pause : TestRun.SHORT ? List.of(false) : List.of(false, true)) {
             trivet("delete --prefix many/").exits(0);
             Instant start = Instant.now();
             ShellRun undo = trivet("undo --prefix many/ --to " + time).awaitMessage(" of " + MANY_KEYS);

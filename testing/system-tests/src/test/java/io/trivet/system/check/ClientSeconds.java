@@ -101,7 +101,7 @@ public final class ClientSeconds {
      * @param nodeDownMissed {@code nodeDown} seconds without a success
      */
     public record Summary(int counted, List<String> missed, int excluded, int nodeDown, int nodeDownMissed) {
-        /** The short form of a test allows 10 missed seconds in 1,000, because a client may stall while nodes start. */
+        /** Without -Dlong, a test allows 10 missed seconds in 1,000, because a client may stall while nodes start. */
         public void assertAvailable() {
             if (counted == 0) {
                 throw new GuaranteeViolation("Nothing was measured: %s.", this);

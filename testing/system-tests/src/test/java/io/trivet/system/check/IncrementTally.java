@@ -59,6 +59,10 @@ public final class IncrementTally {
         return untypedFailure;
     }
 
+    public synchronized boolean allSucceededSince(int second) {
+        return secondsWithSuccess.stream().allMatch(seconds -> seconds.nextSetBit(second) >= 0);
+    }
+
     public synchronized int clientSecondsWithoutSuccess(int from, int until) {
         return secondsWithSuccess.stream()
                 .mapToInt(seconds -> until - from - seconds.get(from, until).cardinality())
