@@ -1,3 +1,4 @@
+import traceback
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -79,6 +80,14 @@ def test_a_bad_argument_fails_before_any_request(call: Callable[[Any], object]) 
         call(closed)
 
 
+@pytest.mark.parametrize("name", ["urls", "token", "cacert", "cert", "key"])
+def test_an_error_never_repeats_a_secret(name: str) -> None:
+    options: dict[str, Any] = {"urls": "https://a", "cert": "tls.crt", name: "https://ann:s3cret@a:\nport"}
+    with pytest.raises(ValueError) as caught:
+        Trivet(**options)
+    assert "s3cret" not in "".join(traceback.format_exception(caught.value))
+
+
 def test_an_update_repeats_after_a_conflict(db: Trivet, key: str) -> None:
     rivals = [20, 10]
 
@@ -136,7 +145,7 @@ def test_a_lock_outlasts_its_lease(db: Trivet, key: str) -> None:
         db.transaction().if_held(first).put(key, "x").commit()
 
 
-def test_closing_releases_locks_and_ends_watches(db: Trivet, key: str) -> None:
+def test_closing_ends_watches_and_leaves_the_release_to_the_holder(db: Trivet, key: str) -> None:
     with ThreadPoolExecutor() as threads, Trivet(timeout=25) as client:
         lease = client.lock("a", prefix=key, lease=600)
         waiter = threads.submit(client.lock, "a", prefix=key, lease=600)
@@ -144,6 +153,8 @@ def test_closing_releases_locks_and_ends_watches(db: Trivet, key: str) -> None:
     assert events.exception() is None
     assert isinstance(waiter.exception(), NotDoneError)
     assert lease.lost.is_set()
+    db.transaction().if_held(lease).put(key, "still locked").commit()
+    lease.release()
     with db.lock("a", prefix=key, wait=30) as successor:
         assert successor.fencing_number > lease.fencing_number
 

@@ -182,7 +182,7 @@ export class Trivet implements AsyncDisposable {
     }
   }
 
-  /** Releases all locks, and closes the connections. Running calls and watches fail. */
+  /** Fails running calls and watches. Leases are lost, but keep their locks until their release or expiry. */
   async close(): Promise<void> {
     this.#closing = true;
     await Promise.all([...this.#leases].map((lease) => lease.close()));

@@ -36,6 +36,7 @@ export interface Call<T> extends CallOptions {
   deadline?: number | undefined;
   /** Limits the first attempt. Each further attempt gets this much more. */
   attemptMs?: number | undefined;
+  survivesClose?: boolean;
   /** Also receives the 404 for an absent key or lease. If it throws, the response is not from Trivet. */
   decode(reply: Reply, sentAt: number, node: RemoteNode): T;
 }
@@ -66,8 +67,7 @@ export class Cluster {
     const { urls = env.TRIVET_URL || "http://127.0.0.1:8000", token = env.TRIVET_TOKEN } = options;
     const { cacert = env.TRIVET_CACERT, cert = env.TRIVET_CERT, key = env.TRIVET_KEY } = options;
     check(!cert === !key, "A client certificate needs both 'cert' and 'key'.");
-    const read = (file?: string) => (file ? readFileSync(file) : undefined);
-    const tls = createSecureContext({ ca: read(cacert), cert: read(cert), key: read(key) });
+    const tls = createSecureContext({ ca: read("cacert", cacert), cert: read("cert", cert), key: read("key", key) });
     this.#nodes = (typeof urls === "string" ? urls.split(",") : urls).map((url) => new RemoteNode(url.trim(), tls));
     check(new Set(this.#nodes.map(({ url }) => url.protocol)).size === 1, "'urls' needs URLs, all with one scheme.");
     this.#authorization = token ? `Bearer ${checkHeader("token", token.trim())}` : undefined;
@@ -81,7 +81,7 @@ export class Cluster {
   async call<T>(call: Call<T>): Promise<T> {
     const deadline = call.deadline ?? (call.waitUntil ?? performance.now()) + this.timeoutMs;
     const failedNodes = new Set<RemoteNode>();
-    this.throwIfAborted(call.signal);
+    this.throwIfAborted(call);
     for (let count = 1; ; count++) {
       if (failedNodes.size === this.#nodes.length) failedNodes.clear();
       const node = this.nodes.find((each) => !failedNodes.has(each))!;
@@ -89,7 +89,7 @@ export class Cluster {
       if ("result" in outcome) return outcome.result;
       const { problem, date } = outcome;
       const canRetry = call.write?.recover(problem, date) ?? isTemporary(problem);
-      this.throwIfAborted(call.signal, call.write);
+      this.throwIfAborted(call);
       if (isTemporary(problem)) {
         node.demote();
         failedNodes.add(node);
@@ -99,7 +99,7 @@ export class Cluster {
         throw call.write?.toError(problem) ?? notDone(problem);
       }
       await sleep(pauseMs);
-      this.throwIfAborted(call.signal, call.write);
+      this.throwIfAborted(call);
     }
   }
 
@@ -124,7 +124,7 @@ export class Cluster {
       patience: Math.ceil(count / this.#nodes.length),
       limitMs: waitMs + timeoutMs + RESPONSE_MS,
       deadline,
-      signals: call.signal ? [call.signal, this.#closed.signal] : [this.#closed.signal],
+      signals: this.#signalsOf(call),
     };
   }
 
@@ -148,12 +148,17 @@ export class Cluster {
     }
   }
 
-  throwIfAborted(callersSignal: AbortSignal | undefined, write?: WriteCertainty): void {
-    const signal = callersSignal?.aborted ? callersSignal : this.#closed.signal;
-    if (signal.aborted && write?.inDoubt) {
-      throw write.toError(localProblem("aborted", "The call was aborted."), { cause: signal.reason });
+  #signalsOf({ signal, survivesClose }: Partial<Call<unknown>>): AbortSignal[] {
+    if (survivesClose) return [];
+    return signal ? [signal, this.#closed.signal] : [this.#closed.signal];
+  }
+
+  throwIfAborted(call: Partial<Call<unknown>>): void {
+    const signal = this.#signalsOf(call).find(({ aborted }) => aborted);
+    if (signal && call.write?.inDoubt) {
+      throw call.write.toError(localProblem("aborted", "The call was aborted."), { cause: signal.reason });
     }
-    signal.throwIfAborted();
+    signal?.throwIfAborted();
   }
 
   close(): void {
@@ -163,6 +168,16 @@ export class Cluster {
 }
 
 type Outcome<T> = { result: T } | { problem: Problem; date?: string | undefined };
+
+/** Node's own error repeats the path, which may be the private key itself. */
+function read(option: string, file: string | undefined): Buffer | undefined {
+  try {
+    return file ? readFileSync(file) : undefined;
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new TypeError(`'${option}' must be the path of a readable PEM file, not the file's content (${code}).`);
+  }
+}
 
 function readProblem({ status, body }: Reply): Problem {
   try {

@@ -38,7 +38,7 @@ export class Lease implements AsyncDisposable {
   readonly name: string;
   readonly prefix: string;
   readonly #cluster: Cluster;
-  /** The client releases these leases, and awaits that, before it closes its connections. */
+  /** The client ends these leases, and awaits their running releases, before it closes its connections. */
   readonly #openLeases: Set<Lease>;
   readonly #leaseMs: number;
   readonly #ended = new AbortController();
@@ -88,7 +88,7 @@ export class Lease implements AsyncDisposable {
   async acquire({ signal, ...options }: LockOptions): Promise<void> {
     const stopListening = onAbort(signal ? [signal] : [], () => this.#end(signal?.reason));
     try {
-      this.#cluster.throwIfAborted(signal);
+      this.#cluster.throwIfAborted({ signal });
       await this.#awaitGrant(options);
     } catch (error) {
       this.#end(error);
@@ -99,10 +99,13 @@ export class Lease implements AsyncDisposable {
     }
   }
 
-  /** @internal Ends a waiter too. Otherwise it could get a lock that the closed client cannot release. */
-  close(): Promise<void> {
-    if (this.fencingNumber === 0n) this.#end(closedError());
-    else this.#lose("the client was closed");
+  /** @internal A waiter leaves the queue. A holder may still be working, so it must release the lock itself. */
+  async close(): Promise<void> {
+    if (this.fencingNumber !== 0n) {
+      this.#lose("the client was closed");
+      return this.#released;
+    }
+    this.#end(closedError());
     return this.release();
   }
 
@@ -188,7 +191,7 @@ export class Lease implements AsyncDisposable {
   async #sendRelease(timeoutMs: number): Promise<void> {
     const deadline = performance.now() + timeoutMs;
     this.#openLeases.add(this);
-    await this.#call("DELETE", { query: { lease_id: this.id }, deadline }).catch(() => {});
+    await this.#call("DELETE", { query: { lease_id: this.id }, deadline, survivesClose: true }).catch(() => {});
     this.#openLeases.delete(this);
   }
 

@@ -38,7 +38,7 @@ export async function* watch(db: Trivet, cluster: Cluster, prefix: string, optio
     let ready = false;
     try {
       for await (const { event, data = "{}", id } of stream(cluster, prefix, lastId, signal)) {
-        cluster.throwIfAborted(signal);
+        cluster.throwIfAborted({ signal });
         const item: Item & { resumed?: boolean } = JSON.parse(data);
         // A reset before "ready" needs no action, because "ready" then reports the gap too.
         if (event === "ready" || (event === "reset" && ready)) {
@@ -57,7 +57,7 @@ export async function* watch(db: Trivet, cluster: Cluster, prefix: string, optio
         if (ready && id) lastId = id;
       }
     } catch (error) {
-      cluster.throwIfAborted(signal);
+      cluster.throwIfAborted({ signal });
       if (!(error instanceof NotDoneError)) throw error;
       const { status, type } = error.problem;
       // A proxy may send any error while its nodes restart.
@@ -109,7 +109,7 @@ async function* stream(cluster: Cluster, prefix: string, since?: string, signal?
     stopListening();
     message.destroy();
   }
-  cluster.throwIfAborted(signal);
+  cluster.throwIfAborted({ signal });
   node.demote();
   throw notDone(localProblem("stream-ended", `The stream from ${node.url.origin} has ended (${reason}).`));
 }

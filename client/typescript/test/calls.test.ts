@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { inspect } from "node:util";
 import { BatchError, ConditionFailedError, LimitExceededError, LockTimeoutError, Trivet } from "../src/index.js";
 import { connect, proxy } from "./fixtures.js";
 
@@ -64,6 +65,22 @@ test("checks conditions and limits", async (t) => {
   assert.equal((await db.transaction().ifVersion(key, 2).get(key).commit()).get(key)?.text(), "2");
 });
 
+test("never repeats a secret in an error", () => {
+  const secret = "-----BEGIN\ns3cret";
+  const mistakes = [
+    { token: secret },
+    { cacert: secret },
+    { cert: secret, key: "a" },
+    { cert: "/dev/null", key: secret },
+  ];
+  for (const options of mistakes) {
+    assert.throws(
+      () => new Trivet(options),
+      (error) => error instanceof TypeError && !inspect(error).includes("s3cret"),
+    );
+  }
+});
+
 test("keeps all 64 bits of a counter", async (t) => {
   const { db, key } = connect(t);
   const large = 2n ** 60n + 1n;
@@ -95,7 +112,7 @@ test("splits a large batch, reports each failure, and lists in pages", async (t)
   assert.deepEqual(listed, keys.slice(1).reverse());
 });
 
-test("gives a lock to one holder, and releases it after a failure or a close", async (t) => {
+test("gives a lock to one holder, who releases it even after a failure or a close", async (t) => {
   const { db, key } = connect(t);
   const other = connect(t).db;
   const first = await other.lock(key, { leaseMs: 600_000, owner: "a b" });
@@ -106,6 +123,8 @@ test("gives a lock to one holder, and releases it after a failure or a close", a
   await Promise.all([other.close(), waiter]);
   assert.equal(first.isHeld(), false);
   await assert.rejects(other.get(key), /closed/);
+  await db.transaction().ifHeld(first).put(key, "still locked").commit();
+  await first.release();
   await assert.rejects(db.transaction().ifHeld(first).delete(key).commit(), ConditionFailedError);
   const work = () => Promise.reject(new RangeError());
   await assert.rejects(db.withLock(key, work, { leaseMs: 600_000 }), RangeError);

@@ -147,7 +147,7 @@ class Trivet(Writes[WriteResult, bool, int]):
         return Lease(self._transport, prefix, name, seconds)._acquire(wait, owner or None)
 
     def close(self) -> None:
-        """Releases all locks, ends all watches, and closes the connections."""
+        """Ends all watches and connections. Leases are lost, but keep their locks until their release or expiry."""
         self._transport.close()
 
     def __enter__(self) -> "Trivet":
@@ -206,7 +206,11 @@ def _variable(name: str) -> str | None:
 
 
 def _check_urls(urls: str | Iterable[str]) -> tuple[str, ...]:
-    parsed = [parse_url(url.strip().rstrip("/")) for url in (urls.split(",") if isinstance(urls, str) else urls)]
+    try:
+        parsed = [parse_url(url.strip().rstrip("/")) for url in (urls.split(",") if isinstance(urls, str) else urls)]
+    except ValueError:
+        # The parser's message repeats the URL, which may contain a token.
+        raise ValueError("Each URL must look like http://localhost:8000.") from None
     if {url.scheme for url in parsed} not in ({"http"}, {"https"}):
         raise ValueError("urls needs at least one URL, and all must start with http://, or all with https://.")
     if any(not url.host or url.auth or url.path or url.query for url in parsed):
@@ -222,5 +226,6 @@ def _tls_context(cacert: File | None, cert: File | None, key: File | None) -> ss
         if cert:
             context.load_cert_chain(cert, key)
     except OSError as error:
-        raise ValueError(f"Cannot load the PEM files ({cacert=}, {cert=}, {key=}): {error}") from error
+        # The message omits the arguments, because one of them may be the private key itself.
+        raise ValueError(f"Cannot load cacert, cert or key. Each must be the path of a PEM file: {error}") from error
     return context

@@ -134,8 +134,8 @@ class Lease:
                 log.warning("The lease of the lock %r is lost. %s", self.name, reason)
 
     def _abandon(self) -> None:
+        """Does not release the lock. Otherwise the next holder could start while this one still works."""
         self._lose("The client was closed.")
-        self.release()
 
     def _send_release(self, timeout: float | None = None) -> None:
         request = self._request("DELETE", lease_id=self.id)
