@@ -5,7 +5,7 @@ import io.trivet.api.NotDoneException;
 import io.trivet.client.LeaderElection;
 import io.trivet.client.LeaderElection.Observation;
 import io.trivet.client.LockRequest;
-import io.trivet.client.TrivetLock;
+import io.trivet.client.impl.lock.QueuedLock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -23,10 +23,10 @@ import java.util.function.Consumer;
 public final class BlockingLock {
     private final BlockingRuntime runtime;
     private final String name;
-    private final TrivetLock lock;
+    private final QueuedLock lock;
     private final LeaderElection election;
 
-    BlockingLock(BlockingRuntime runtime, String name, TrivetLock lock, LeaderElection election) {
+    BlockingLock(BlockingRuntime runtime, String name, QueuedLock lock, LeaderElection election) {
         this.runtime = runtime;
         this.name = name;
         this.lock = lock;
@@ -70,7 +70,7 @@ public final class BlockingLock {
     }
 
     private PendingCall<Lease> request(Duration maxWait) {
-        LockRequest request = lock.request(maxWait);
+        LockRequest request = lock.request(maxWait, true);
         return runtime.track(
                 "acquire", name, request.lease().map(granted -> new Lease(runtime, name, granted)), request::cancel);
     }

@@ -337,7 +337,10 @@ public final class Trivet implements AutoCloseable {
         return runtime.await("cluster", "", runtime.client().admin().cluster()).getMap();
     }
 
-    /** Releases all locks and owned keys within the timeout, and ends all calls, watches and views. */
+    /**
+     * Deletes the owned keys, and ends all calls, watches and views. The leases of locks are lost, and this method
+     * waits up to the timeout for you to close them. After that, their locks stay taken until they expire.
+     */
     @Override
     public void close() {
         runtime.close();

@@ -254,6 +254,9 @@ public interface TrivetClient {
     /**
      * Releases all locks and owned keys within the timeout, and closes all connections. Calls in progress fail with the
      * type {@code closed}, as not done or unknown.
+     *
+     * <p>The lease of {@link TrivetLock#withLock} is lost at once, but released only when its work ends. If the work
+     * outlasts the timeout, the lock stays taken until the lease expires.
      */
     Future<@Nullable Void> close();
 }

@@ -233,7 +233,10 @@ class BlockingClientIT {
         trivet.view("a").onChange((key, state) -> block.run());
         trivet.lock("job").observe(owner -> block.run());
         Lease holder = trivet.lock("job", LONG).acquire();
-        trivet.lock("job", LONG).acquireAsync(MINUTE).thenRun(block);
+        trivet.lock("job", LONG).acquireAsync(MINUTE).thenAccept(lease -> {
+            block.run();
+            lease.close();
+        });
         trivet.put("a", "1");
         holder.close();
 
@@ -322,11 +325,14 @@ class BlockingClientIT {
     }
 
     @Test
-    void aLeaseCanBeClosedAfterItsClient() {
-        Lease lease = trivet.lock("job", LONG).acquire(MINUTE);
-        trivet.close();
+    void closingTheClientDoesNotFreeALockInUse(TrivetCluster cluster) {
+        Trivet other =
+                Trivet.builder(cluster.url("w1")).timeout(Duration.ofSeconds(1)).build();
+        Lease lease = other.lock("job", LONG).acquire(MINUTE);
+        other.close();
 
         assertFalse(lease.isHeld());
+        assertEquals(1, trivet.lock("job").status().holders().size());
         lease.close();
     }
 

@@ -235,7 +235,7 @@ public final class ClusterClient implements TrivetClient {
     }
 
     @Override
-    public TrivetLock semaphore(String name, int permits, LockOptions options) {
+    public QueuedLock semaphore(String name, int permits, LockOptions options) {
         return new QueuedLock(locks, LockSpec.of(name, permits, options));
     }
 

@@ -24,6 +24,7 @@ final class LockAcquisition implements LockRequest {
 
     private final CallDispatcher dispatcher;
     private final LockSpec spec;
+    private final boolean forBlock;
     private final UUID leaseId = UUID.randomUUID();
     private final Promise<Lease> result = Promise.promise();
     private final Future<Lease> callersResult;
@@ -36,9 +37,10 @@ final class LockAcquisition implements LockRequest {
     private boolean mustRelease;
     private int failures;
 
-    LockAcquisition(CallDispatcher dispatcher, LockSpec spec, long waitMillis) {
+    LockAcquisition(CallDispatcher dispatcher, LockSpec spec, long waitMillis, boolean forBlock) {
         this.dispatcher = dispatcher;
         this.spec = spec;
+        this.forBlock = forBlock;
         callersResult = dispatcher.forCaller(result.future());
         deadline = ResponseTimes.now() + waitMillis;
     }
@@ -113,7 +115,7 @@ final class LockAcquisition implements LockRequest {
     /** Ends the request for a reason that the holder did not choose. */
     void abort(Problem reason) {
         if (lease != null) {
-            lease.close(reason.detail());
+            lease.close(reason.detail(), forBlock);
         } else {
             stopWaiting(reason);
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Tracks the lock requests and owned keys of one client, so that closing the client releases them. */
+/** Tracks the lock requests and owned keys of one client, so that closing the client ends them. */
 public final class LockManager {
     private final CallDispatcher dispatcher;
     private final OwnedKeys ownedKeys;
@@ -31,8 +31,8 @@ public final class LockManager {
         return dispatcher;
     }
 
-    synchronized LockRequest request(LockSpec spec, long waitMillis) {
-        LockAcquisition request = new LockAcquisition(dispatcher, spec, waitMillis);
+    synchronized LockRequest request(LockSpec spec, long waitMillis, boolean forBlock) {
+        LockAcquisition request = new LockAcquisition(dispatcher, spec, waitMillis, forBlock);
         if (closed) {
             request.abort(Problem.closed());
         } else if (requests.size() >= dispatcher.options().getMaxPendingCalls()) {
@@ -56,7 +56,7 @@ public final class LockManager {
     }
 
     private synchronized Lease track(LockSpec spec, RenewedLease lease) {
-        LockAcquisition request = new LockAcquisition(dispatcher, spec, 0);
+        LockAcquisition request = new LockAcquisition(dispatcher, spec, 0, false);
         request.hold(lease);
         requests.add(request);
         request.ended().onComplete(ended -> forget(request));
@@ -75,7 +75,7 @@ public final class LockManager {
         return List.copyOf(requests);
     }
 
-    /** Releases all locks within the client's timeout, and then closes the client. Other leases expire. */
+    /** Ends all leases, awaits their releases within the timeout, and closes the client. Other leases expire. */
     public Future<Void> releaseAllAndClose() {
         List<LockAcquisition> open = stopAdmitting();
         if (open.isEmpty() || dispatcher.isClosed()) {

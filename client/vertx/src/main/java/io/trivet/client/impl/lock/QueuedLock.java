@@ -9,8 +9,9 @@ import io.trivet.client.impl.call.OptionsCheck;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Implements {@link TrivetLock}. The ways to acquire differ only in how long they wait. */
+/** Implements {@link TrivetLock}. */
 public record QueuedLock(LockManager locks, LockSpec spec) implements TrivetLock {
     /** Stands for no limit, and cannot overflow a deadline. */
     private static final Duration LONGEST_WAIT = Duration.ofDays(1_000_000);
@@ -27,8 +28,20 @@ public record QueuedLock(LockManager locks, LockSpec spec) implements TrivetLock
 
     @Override
     public LockRequest request(Duration maxWait) {
+        return request(maxWait, false);
+    }
+
+    /** @param forBlock whether the lock guards a block of code, so that closing the client must not release it */
+    public LockRequest request(Duration maxWait, boolean forBlock) {
         OptionsCheck.require(!maxWait.isNegative(), "maxWait", "must not be negative");
-        return locks.request(spec, (maxWait.compareTo(LONGEST_WAIT) < 0 ? maxWait : LONGEST_WAIT).toMillis());
+        return locks.request(spec, (maxWait.compareTo(LONGEST_WAIT) < 0 ? maxWait : LONGEST_WAIT).toMillis(), forBlock);
+    }
+
+    @Override
+    public <T> Future<T> withLock(Duration maxWait, Function<Lease, Future<T>> work) {
+        return request(maxWait, true)
+                .lease()
+                .compose(lease -> Future.succeededFuture(lease).compose(work).eventually(lease::release));
     }
 
     @Override

@@ -130,7 +130,11 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
     }
 
     /** The client is closing, so its timers stop. A lease that is already lost is left to expire. */
-    void close(String reason) {
+    void close(String reason, boolean forBlock) {
+        if (forBlock && reportLoss(reason) && !dispatcher.isClosed()) {
+            // The block releases the lock when it ends. If it takes too long, the closed client calls this again.
+            return;
+        }
         lose(reason);
         if (lost.future().isComplete() && releasing.compareAndSet(false, true)) {
             cancelTimers();
