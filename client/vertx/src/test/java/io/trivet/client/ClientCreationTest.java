@@ -14,6 +14,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.metrics.ClientMetrics;
 import io.vertx.core.spi.metrics.VertxMetrics;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,6 +47,17 @@ class ClientCreationTest extends ScriptedClientFixture {
                         IllegalArgumentException.class, () -> TrivetClient.create(vertx, new TrivetClientOptions(json)))
                 .getMessage();
         assertTrue(message.contains("'" + option + "'") && !message.contains("secret"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keyPath, s3cret", "certPath, -----BEGIN PRIVATE KEY----- s3cret"})
+    void neverRepeatsAPrivateKey(String option, String value) {
+        options.addAddress("https://a").setCertPath("pom.xml").setKeyPath("pom.xml");
+        TrivetClientOptions wrong = new TrivetClientOptions(options.toJson().put(option, value));
+        StringWriter trace = new StringWriter();
+        assertThrows(IllegalArgumentException.class, () -> TrivetClient.create(vertx, wrong))
+                .printStackTrace(new PrintWriter(trace));
+        assertTrue(trace.toString().contains(option) && !trace.toString().contains("s3cret"), trace::toString);
     }
 
     @Test

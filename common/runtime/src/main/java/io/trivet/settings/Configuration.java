@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,10 @@ public final class Configuration {
     private static final String HIDDEN = "(hidden)";
 
     private static final int MAX_TYPOS = 3;
+
+    /** Matches a private key, the start of a PEM file in Base64, or a token. */
+    private static final Pattern SECRET =
+            Pattern.compile("PRIVATE KEY-----|LS0tLS1CRUdJTi|trivet_(?=[\\w-]*[A-Z])[\\w-]{43}");
 
     /** These belong to the command line. In particular, a client's token must never become an operator's token. */
     private static final Set<String> CLIENT_VARIABLES = Set.of(
@@ -198,6 +203,13 @@ public final class Configuration {
         }
 
         private void checkValue(Setting<?> setting, String text) {
+            // A secret would pass as a path, and then appear in the log and in the error about the missing file.
+            if (!setting.secret() && SECRET.matcher(text).find()) {
+                invalid.add(setting.name());
+                problems.add(setting.name() + " contains a private key or a token, but must be "
+                        + setting.type().allowedValues() + ".");
+                return;
+            }
             try {
                 setting.type().parse(text);
             } catch (IllegalArgumentException e) {

@@ -106,6 +106,17 @@ final class ConfigurationTest {
     }
 
     @Test
+    void rejectsAMisplacedSecretWithoutRepeatingIt() {
+        for (String secret : List.of("-----BEGIN PRIVATE KEY-----\nabc", "trivet_" + "A".repeat(43))) {
+            assertEquals(
+                    List.of("PAUSE contains a private key or a token, but must be a duration such as 300ms, 6s or 1m."),
+                    problems(
+                            JsonObject.of("NAME", "trivet_" + "a".repeat(43), "PAUSE", secret, "TOKEN", secret),
+                            Map.of()));
+        }
+    }
+
+    @Test
     void hidesSecretsInLogsAndErrors() {
         Configuration configuration = read(new JsonObject().put("NAME", "w1").put("TOKEN", "abc"), Map.of());
         assertEquals(Map.of("NAME", "w1", "TOKEN", "(hidden)"), configuration.explicitValues());

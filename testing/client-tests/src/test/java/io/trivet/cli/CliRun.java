@@ -16,10 +16,14 @@ record CliRun(int code, byte[] bytes, String err) {
     static final CliRuntime RUNTIME = CliRuntime.start();
 
     static CliRun of(String url, String terminals, byte[] input, String line) {
+        return of(url, terminals, input, List.of(line.split(" ")));
+    }
+
+    static CliRun of(String url, String terminals, byte[] input, List<String> arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int code = new TrivetCli(new StandardStreams(new ByteArrayInputStream(input), out, err, terminals, false))
-                .run(RUNTIME, Map.of("TRIVET_URL", url), List.of(line.split(" ")));
+                .run(RUNTIME, Map.of("TRIVET_URL", url), arguments);
         return new CliRun(code, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,5 +124,23 @@ class CliUsageTest {
     void thePartsOfADurationAddUp() {
         assertEquals(Duration.ofMinutes(90).plusMillis(5), new DurationArgument().convert("1h30m5ms"));
         assertEquals(Duration.ZERO, new DurationArgument().convert("0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "get,a,--token-file,s3cret",
+                "get,a,--key,PEM",
+                "put,a,PEM",
+                "get,a,TOKEN",
+                "get,a,eyJhbGci.s3cret.c2ln",
+                "users,revoke,ann,1,--file,TOKEN/users.json"
+            })
+    void neverRepeatsASecret(String line) {
+        String arguments = line.replace("PEM", "-----BEGIN EC PRIVATE KEY-----\ns3cret=\n-----END EC PRIVATE KEY-----")
+                .replace("TOKEN", "trivet_s3cret" + "A".repeat(37));
+        CliRun run =
+                CliRun.of("https://127.0.0.1:1", "", new byte[0], List.of((arguments + ",--cert,pom.xml").split(",")));
+        assertTrue(run.code() != 0 && !run.err().contains("s3cret"), run.err());
     }
 }

@@ -88,8 +88,12 @@ final class S3Bucket {
             throw new IllegalArgumentException("S3 needs the variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
                     + " For a profile or a role, first run: eval \"$(aws configure export-credentials --format env)\"");
         }
-        return variable(environment, "AWS_SESSION_TOKEN")
-                .map(token -> Credentials.of(id.get(), secret.get(), token))
+        Optional<String> session = variable(environment, "AWS_SESSION_TOKEN");
+        // The error for an invalid header would show the token.
+        if (!session.orElse("").matches("[ -~]*")) {
+            throw new IllegalArgumentException("AWS_SESSION_TOKEN must be one line of ASCII text.");
+        }
+        return session.map(token -> Credentials.of(id.get(), secret.get(), token))
                 .orElseGet(() -> Credentials.of(id.get(), secret.get()));
     }
 

@@ -104,4 +104,19 @@ class S3FolderTest {
 
         assertRefused(() -> folder.create("a", 0));
     }
+
+    @Test
+    void doesNotRepeatAnInvalidSessionToken() {
+        Map<String, String> environment = Map.of(
+                "AWS_ENDPOINT_URL",
+                url,
+                "AWS_ACCESS_KEY_ID",
+                "a",
+                "AWS_SECRET_ACCESS_KEY",
+                "s",
+                "AWS_SESSION_TOKEN",
+                "s3cret\nrest");
+        Exception failure = assertThrows(Exception.class, () -> new S3Folder("b", "dir/", environment).list());
+        assertEquals("AWS_SESSION_TOKEN must be one line of ASCII text.", failure.getMessage());
+    }
 }

@@ -113,7 +113,7 @@ public final class ClusterOptions {
                         environment.get("TRIVET_TOKEN"))
                 .or(() -> file.flatMap(ClientFile::token)
                         .filter(unused -> certPath.isEmpty())
-                        .map(path -> readToken(path.toFile(), "the token of the client file")));
+                        .map(path -> readToken(path.toFile(), "the client file's 'token_file'")));
         Optional<String> caPath = choose(authorities, environment.get("TRIVET_CACERT"))
                 .or(() -> file.flatMap(ClientFile::authorities).map(Path::toString));
         return new TrivetClientOptions()
@@ -134,7 +134,9 @@ public final class ClusterOptions {
         try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
             return new String(in.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8).strip();
         } catch (IOException failure) {
-            throw CliFailure.usage("Cannot read " + origin + ": " + failure.getMessage() + ".");
+            // A path that does not exist may be the token itself.
+            String reason = file.exists() ? failure.getMessage() : "it must be the path of a file with the token";
+            throw CliFailure.usage("Cannot read " + origin + ": " + reason + ".");
         }
     }
 

@@ -9,12 +9,20 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes the standard streams in UTF-8. Results go to standard output, and all else to standard error. */
 public final class StandardStreams {
     private static final int MAX_ANSWER_BYTES = 100;
+
+    /** Matches a private key, a token of Trivet or a JWT. Unlike a token, a metric's name has no capital letter. */
+    private static final Pattern SECRET = Pattern.compile(String.join(
+            "|",
+            "-----BEGIN[A-Z ]* PRIVATE KEY[^']*",
+            "trivet_(?=[\\w-]*[A-Z])[\\w-]{43}",
+            "eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+"));
 
     private final InputStream in;
     private final OutputStream out;
@@ -29,7 +37,13 @@ public final class StandardStreams {
     public StandardStreams(InputStream in, OutputStream out, OutputStream err, String terminals, boolean plain) {
         this.in = in;
         this.out = out;
-        this.err = new PrintWriter(err, true, StandardCharsets.UTF_8);
+        this.err = new PrintWriter(err, true, StandardCharsets.UTF_8) {
+            /** Many messages quote a wrong argument, which may be a secret in the wrong place. */
+            @Override
+            public void write(String text) {
+                super.write(SECRET.matcher(text).replaceAll("(hidden)"));
+            }
+        };
         this.terminals = terminals;
         this.plain = plain;
     }

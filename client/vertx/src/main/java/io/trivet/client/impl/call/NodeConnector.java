@@ -54,7 +54,13 @@ final class NodeConnector {
     }
 
     private static Buffer read(Vertx vertx, String option, String path) {
-        return load(option, () -> vertx.fileSystem().readFileBlocking(path));
+        try {
+            return load(option, () -> vertx.fileSystem().readFileBlocking(path));
+        } catch (IllegalArgumentException withPath) {
+            boolean mayBeKey = option.equals("keyPath") || path.contains("-----BEGIN");
+            OptionsCheck.require(!mayBeKey, option, "must be the path of a readable file, not the file's content");
+            throw withPath;
+        }
     }
 
     private static <T> T load(String option, Callable<T> loader) {
