@@ -2,6 +2,7 @@ package io.trivet.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -168,5 +169,20 @@ class LocalCommandLineTest {
         assertEquals(ports.size(), different.size());
         assertTrue(new ClusterSpec(99, 9, 44_000)
                 .nodes().stream().flatMap(node -> node.ports().stream()).allMatch(port -> port < 65_536));
+    }
+
+    @Test
+    void refusesTheDirectoryOfAnInstalledNode(@TempDir Path data) throws Exception {
+        Files.createDirectory(data.resolve("postgres"));
+        Files.writeString(data.resolve("cluster.json"), "left over");
+        for (String command : List.of("up -d", "start w1", "replace w1", "down")) {
+            String output = LocalCli.runCaptured("local", List.of((command + " --data " + data).split(" ")))
+                    .output();
+            assertTrue(output.contains("belongs to an installed node"), output);
+        }
+        String output = LocalCli.runCaptured("local", List.of("status", "--data", "/var/lib/trivet/a"))
+                .output();
+        assertTrue(output.contains("belongs to an installed node"), output);
+        assertNotEquals(Path.of("/var/lib/trivet"), ClusterDirectory.defaultPath());
     }
 }

@@ -4,6 +4,7 @@ import io.trivet.certs.AtomicFiles;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.DirectoryCache;
 import io.trivet.postgres.FileTrees;
+import io.trivet.postgres.OwnPostgres;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -30,12 +31,13 @@ public record ClusterDirectory(Path path) {
     private static final String SPEC_FILE = "cluster.json";
     private static final String LOCK_FILE = "lock";
     private static final String SETTINGS_FILE = "settings.json";
+    private static final Path INSTALLED_DATA_DIR = Path.of("/var/lib/trivet");
     private static final Pattern SHELL_SAFE = Pattern.compile("[\\w/.,:=@%+-]+");
 
     public static Path defaultPath() {
         if (System.getProperty("user.name").equals("root")) {
             // PostgreSQL runs as another user, who cannot enter root's home directory.
-            return Path.of("/var/lib/trivet");
+            return Path.of("/var/lib/trivet-local");
         }
         return Optional.ofNullable(System.getenv("XDG_DATA_HOME"))
                 .filter(value -> !value.isBlank())
@@ -75,6 +77,15 @@ public record ClusterDirectory(Path path) {
         return path.resolve(processName);
     }
 
+    /** Users delete the directory of a local cluster to start afresh, so it must never hold a real database. */
+    public void rejectInstalledNode() {
+        if (path.startsWith(canonical(INSTALLED_DATA_DIR)) || Files.isDirectory(OwnPostgres.home(path))) {
+            throw new UserError(
+                    "The path " + path + " belongs to an installed node, so do not delete it. Nothing was changed."
+                            + " Choose another directory with --data.");
+        }
+    }
+
     public Optional<ClusterSpec> findSpec() {
         Path file = path.resolve(SPEC_FILE);
         try {
@@ -82,6 +93,7 @@ public record ClusterDirectory(Path path) {
                     ? Optional.of(ClusterSpec.fromJson(new JsonObject(Files.readString(file))))
                     : Optional.empty();
         } catch (IOException | DecodeException | NullPointerException | ClassCastException e) {
+            rejectInstalledNode();
             throw new UserError("Cannot read " + file + " (" + e + "). Nothing was changed. For a new cluster, delete "
                     + path + ", or choose another directory with --data.");
         }
@@ -105,7 +117,9 @@ public record ClusterDirectory(Path path) {
                     .forEach(entry -> shared.put(entry.getKey(), entry.getValue()));
             return all.getValue(node.name()) instanceof JsonObject own ? shared.mergeIn(own) : shared;
         } catch (IOException | DecodeException e) {
-            throw new UserError("Cannot read a JSON object from " + file + " (" + e.getMessage() + ").");
+            // The parser's message can quote a token.
+            String reason = e instanceof DecodeException ? "check its syntax" : e.getMessage();
+            throw new UserError("Cannot read a JSON object from " + file + " (" + reason + ").");
         }
     }
 

@@ -2,9 +2,11 @@ package io.trivet.local.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.trivet.local.tools.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,5 +56,15 @@ class ClusterDirectoryTest {
         ClusterDirectory clusterDirectory = ClusterDirectory.at(directory);
         clusterDirectory.withLock(() -> assertFalse(clusterDirectory.tryWithLock(() -> fail("two at a time"))));
         assertTrue(clusterDirectory.tryWithLock(() -> {}));
+    }
+
+    @Test
+    void doesNotQuoteInvalidSettings() throws IOException {
+        ClusterDirectory cluster = ClusterDirectory.at(directory);
+        Files.writeString(cluster.settingsFile(), "{\"TOKEN\": s3cret}");
+        NodeSpec node = ClusterSpec.DEFAULT.nodes().get(0);
+        assertFalse(assertThrows(UserError.class, () -> cluster.extraSettings(node))
+                .getMessage()
+                .contains("s3cret"));
     }
 }
