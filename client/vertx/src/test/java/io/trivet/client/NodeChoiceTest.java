@@ -142,4 +142,14 @@ class NodeChoiceTest extends ScriptedClientFixture {
         assertThrows(NotDoneException.class, clientOf(node).get("a")::await);
         assertTrue(node.calls.size() <= 5, node.calls.size() + " attempts");
     }
+
+    @Test
+    void reportsABackupToSeveralNodes() {
+        List<ScriptedNode> nodes = IntStream.range(0, 3)
+                .mapToObj(i -> node(ScriptedNode.status(204, "")))
+                .toList();
+        nodes.forEach(node -> options.addAddress(node.url()));
+        TrivetClient.create(vertx, options).admin().reportBackup().await();
+        assertTrue(nodes.stream().filter(node -> !node.calls.isEmpty()).count() > 1);
+    }
 }

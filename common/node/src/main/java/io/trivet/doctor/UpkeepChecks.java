@@ -71,7 +71,7 @@ record UpkeepChecks(Examination found) {
         return Instant.ofEpochSecond(Math.max(0, Math.min(second, Instant.MAX.getEpochSecond())));
     }
 
-    /** Only one node hears of each backup, and it forgets that backup when it restarts. */
+    /** Up to three nodes hear of each backup, and a node forgets that backup when it restarts. */
     CheckResult backups() {
         long last = found.inventories().keySet().stream()
                 .mapToLong(node -> found.reading(node, InventorySource.BACKUP))
@@ -82,8 +82,8 @@ record UpkeepChecks(Examination found) {
         if (last == 0 && (restarted || !gaps().isEmpty())) {
             return CheckResult.skipped(
                     "backups",
-                    "The age of the last backup is unknown, because a node forgets backups when it restarts."
-                            + " Look at the stored backups yourself." + gaps());
+                    "No node has seen a backup since it started. If the cluster is new, run \"trivet backup\"."
+                            + " Otherwise, check the age of your stored backups." + gaps());
         }
         String what = last == 0 ? "No backup is known." : "The last known backup ended at " + time(last) + ".";
         Finding old = new Finding(

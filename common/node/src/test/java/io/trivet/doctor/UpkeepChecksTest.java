@@ -135,8 +135,8 @@ final class UpkeepChecksTest {
         w1.uptimeMillis = 2 * DAY * 1_000;
         assertReports(
                 "backups",
-                "SKIPPED The age of the last backup is unknown, because a node forgets backups when it restarts."
-                        + " Look at the stored backups yourself.");
+                "SKIPPED No node has seen a backup since it started. If the cluster is new, run \"trivet backup\"."
+                        + " Otherwise, check the age of your stored backups.");
         w2.uptimeMillis = w1.uptimeMillis;
         assertReports("backups", "WARNING No backup is known.");
         w1.gauge(InventorySource.BACKUP, NOW - 2 * DAY);

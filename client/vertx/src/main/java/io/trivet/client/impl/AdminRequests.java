@@ -147,8 +147,14 @@ final class AdminRequests implements TrivetAdmin {
         return lastBackupNode.get(0);
     }
 
+    /** A node keeps the report only in memory. The nodes take turns, so three reports outlast the loss of a node. */
     @Override
     public Future<Void> reportBackup() {
+        return Future.join(reportBackupOnce(), reportBackupOnce(), reportBackupOnce())
+                .mapEmpty();
+    }
+
+    private Future<Void> reportBackupOnce() {
         return command(
                 new NodeRequest<>(HttpMethod.POST, new RequestUri("/v1/backup/done"), Kind.STATUS, response -> null));
     }
