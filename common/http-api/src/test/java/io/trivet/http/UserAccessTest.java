@@ -76,7 +76,7 @@ final class UserAccessTest {
                         .problem(403, "role-not-allowed")
                         .text());
         assertContains(
-                "may not write the key 'x'",
+                "may not write the key 'x'. Nothing was changed. This user may write only keys that start with 'own-'.",
                 SERVER.put("/v1/kv/x", "", as(CLIENT))
                         .problem(403, "key-not-allowed")
                         .text());

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -113,17 +114,28 @@ class CliKeysIT {
                 {"key":"b","type":"image/png","base64":"//4="}
                 ]
                 """;
-        assertEquals(export, trivet("export from/").out());
+        CliRun exported = trivet("export from/");
+        assertEquals(export, exported.out());
+        assertEquals("Left out 1 key with a TTL or a lease.\n", exported.err());
         assertEquals("""
                 - {"key":"a","type":"text/plain","text":"1"}
                 + {"key":"a","type":"text/plain","text":"grün\\n"}
                 + {"key":"b","type":"image/png","base64":"//4="}
                 - {"key":"c","type":"text/plain","text":"2"}
                 """, importing(export, " --delete --dry-run").out());
-        for (String wrong :
-                List.of("", export.replace("]", ""), export.replace("\"b\"", "\"a\""), export.replace("//4=", "?"))) {
-            importing(wrong, " --delete").exits(2);
-        }
+        Map.of(
+                        "",
+                        "not a complete JSON array",
+                        export.replace("]", ""),
+                        "not a complete JSON array",
+                        export.replace("\"b\"", "\"a\""),
+                        "Entry 2 (key 'a') repeats the key",
+                        export.replace("//4=", "?"),
+                        "Entry 2 (key 'b') has invalid 'base64'",
+                        "[1]",
+                        "Entry 1 needs exactly three strings")
+                .forEach((wrong, reason) ->
+                        assertTrue(importing(wrong, " --delete").exits(2).err().contains(reason), reason));
         importing(export.replace("image/png", "png"), " --delete").exits(2);
         importing("[]", "c --delete").exits(2);
         assertTrue(importing("[\n{},\n{oops}\n]", "").exits(2).err().endsWith("Nothing was changed. Check line 3.\n"));

@@ -184,7 +184,7 @@ public final class RestoreJob {
                             + ". Fencing numbers could go back, so correct the clocks of the nodes.");
         }
         clusterClockLead = Duration.between(Instant.now(), clusterTime);
-        progress.note("Raised the fencing numbers, so that they are above all numbers of the old cluster.");
+        progress.note("Raised the fencing numbers, as every restore does, so that no number is used twice.");
     }
 
     /** Reads the file once, and sends its keys in batches. Other threads wait for the batches. */

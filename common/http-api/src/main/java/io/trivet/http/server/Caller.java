@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  * that they can be repeated while a stream is open.
  */
 public final class Caller {
+    private static final int MAX_SHOWN_PREFIXES = 10;
+
     private final Credentials credentials;
     private final Privilege privilege;
     private final Set<KeyCheck> checks = new LinkedHashSet<>(2);
@@ -196,13 +198,21 @@ public final class Caller {
     }
 
     private void verify(KeyCheck check) {
-        KeyPrefixes allowed = check.kind() == KeyCheck.Kind.WRITE ? user().write() : user().read();
+        boolean writes = check.kind() == KeyCheck.Kind.WRITE;
+        KeyPrefixes allowed = writes ? user().write() : user().read();
         if (!allowed.covers(check.key())) {
             throw new ProblemException(
                     ProblemType.KEY_NOT_ALLOWED,
                     "The user '" + user().name() + "' may not " + describe(check)
-                            + ". Nothing was changed. GET /v1/whoami on HTTP_PORT shows your prefixes.");
+                            + ". Nothing was changed. This user may " + (writes ? "write " : "read ")
+                            + describe(allowed.texts()) + ".");
         }
+    }
+
+    private static String describe(List<String> prefixes) {
+        String shown = prefixes.stream().limit(MAX_SHOWN_PREFIXES).collect(Collectors.joining("' or '", "'", "'"));
+        String more = prefixes.size() > MAX_SHOWN_PREFIXES ? " or another prefix that GET /v1/whoami lists" : "";
+        return prefixes.isEmpty() ? "no keys" : "only keys that start with " + shown + more;
     }
 
     private static String describe(KeyCheck check) {

@@ -75,9 +75,14 @@ public class ExportCommand extends ClientCommand {
             }
         });
         if (listed > entries.size()) {
-            streams.tell("Stored keys that count as absent because they expire: " + (listed - entries.size()) + ".");
+            long count = listed - entries.size();
+            streams.tell(describeLeftOut(count + (count == 1 ? " key" : " keys") + " with a TTL or a lease"));
         }
         return entries;
+    }
+
+    String describeLeftOut(String keys) {
+        return "Left out " + keys + ".";
     }
 
     static String format(String key, String type, byte[] value) {
@@ -138,6 +143,11 @@ public class ExportCommand extends ClientCommand {
             return done(JsonObject.of("changed", changes.size()), "Changed keys: " + changes.size() + ".");
         }
 
+        @Override
+        String describeLeftOut(String keys) {
+            return "The prefix has " + keys + ". The import never deletes such keys.";
+        }
+
         private void noteHolder(KeyValue stored) {
             if (LockKeys.isHeld(stored)) {
                 held.add(stored.key());
@@ -164,16 +174,25 @@ public class ExportCommand extends ClientCommand {
             }
         }
 
+        private CliFailure invalid(Object entry, String reason) {
+            Object key = entry instanceof JsonObject json ? json.getValue("key") : null;
+            String name = "Entry " + (seen.size() + 1) + (key == null ? "" : " (key '" + key + "')");
+            return CliFailure.usage(name + " " + reason + ". Nothing was changed.");
+        }
+
         private void putIfChanged(Object entry, Map<String, String> stored, Batch batch) {
             if (!(entry instanceof JsonObject json
                     && json.size() == 3
                     && json.getValue("key") instanceof String key
                     && json.getValue("type") instanceof String type
-                    && json.getValue("text", json.getValue("base64")) instanceof String content
-                    && (json.containsKey("text") || content.length() % 4 == 0 && content.matches(BASE64))
-                    && seen.add(key))) {
-                throw CliFailure.usage("Entry " + (seen.size() + 1) + " is invalid. Nothing was changed. Give it three"
-                        + " strings: a unique 'key', a 'type', and either 'text' or valid 'base64'.");
+                    && json.getValue("text", json.getValue("base64")) instanceof String content)) {
+                throw invalid(entry, "needs exactly three strings: 'key', 'type', and either 'text' or 'base64'");
+            }
+            if (!json.containsKey("text") && (content.length() % 4 != 0 || !content.matches(BASE64))) {
+                throw invalid(entry, "has invalid 'base64'");
+            }
+            if (!seen.add(key)) {
+                throw invalid(entry, "repeats the key of an earlier entry");
             }
             byte[] value = json.containsKey("text")
                     ? Buffer.buffer(content).getBytes()
