@@ -10,13 +10,24 @@ permissions:
   contents: read
 
 jobs:
-  # The jobs of this file together run each step of ".ci/run --all" once, except Kubernetes.
+  # The jobs of this file together run each step of ".ci/run --all" once, except Kubernetes and "new-seeds".
   tests:
     name: ${{ matrix.steps }}
     strategy:
       fail-fast: false
       matrix:
-        steps: [prose scripts site style, quick, slow, other-slow, consul other-consul, full-disks, simulation, second-jdk, postgres-14]
+        steps:
+          - prose scripts site style
+          - quick
+          - slow
+          - other-faults
+          - other-slow
+          - consul other-consul
+          - full-disks
+          - simulation
+          - mutants
+          - second-jdk
+          - postgres-14
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -32,7 +43,7 @@ jobs:
             17
           cache: maven
       # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
-      - if: contains(matrix.steps, 'slow')
+      - if: matrix.steps == 'other-slow'
         run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer nginx
       - if: contains(matrix.steps, 'consul')
         run: sudo apt-get update && sudo apt-get install -y haproxy patroni postgresql python3-consul
