@@ -127,6 +127,7 @@ public final class LaneLoop {
                 leaders.stream()
                         .mapToInt(each -> each.cache().keysInDoubt().size())
                         .sum(),
+                leaders.stream().mapToLong(Leader::tombstoneCount).sum(),
                 lane.store().map(store -> store.stats()),
                 handler.drainSeenLineages());
     }

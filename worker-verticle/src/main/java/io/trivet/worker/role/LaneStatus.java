@@ -28,6 +28,7 @@ record LaneStatus(
         int missedKeys,
         WorkerSet foundBehind,
         int keysInDoubt,
+        long tombstones,
         Optional<PostgresStore.Stats> storeStats,
         Map<UUID, DatabaseLineage> seenLineages) {
     static final LaneStatus NOT_STARTED = new LaneStatus(
@@ -38,6 +39,7 @@ record LaneStatus(
             0,
             0,
             WorkerSet.empty(),
+            0,
             0,
             Optional.empty(),
             Map.of());

@@ -38,6 +38,10 @@ public final class WorkerMetrics {
                 "Disk space of this worker's keys and values, including indexes",
                 () -> state.storeReport().bytes());
         metrics.gauge("store.buffers.bytes", "Size of PostgreSQL's shared buffers", state::bufferBytes);
+        metrics.gauge(
+                "tombstones",
+                "Tombstones of deleted keys that the last sweeps have left in the partitions that this worker leads",
+                state::tombstones);
     }
 
     public static void registerDamage(Metrics metrics, DamageRecords damage) {

@@ -139,6 +139,10 @@ public final class WorkerState {
         return laneStatuses.stream().mapToInt(LaneStatus::verifiedPartitions).sum();
     }
 
+    long tombstones() {
+        return laneStatuses.stream().mapToLong(LaneStatus::tombstones).sum();
+    }
+
     int keysInDoubt() {
         return laneStatuses.stream().mapToInt(LaneStatus::keysInDoubt).sum();
     }

@@ -41,6 +41,7 @@ final class WorkerStateTest {
                 5,
                 WorkerSet.empty(),
                 2,
+                7,
                 Optional.of(stats),
                 seen);
     }
@@ -50,10 +51,11 @@ final class WorkerStateTest {
     }
 
     @Test
-    void addsUpTheKeysInDoubtOfAllLanes() {
+    void addsUpTheKeysInDoubtAndTombstonesOfAllLanes() {
         workerState.updateLane(0, healthy(0));
         workerState.updateLane(1, healthy(1));
         assertEquals(4, workerState.keysInDoubt());
+        assertEquals(14, workerState.tombstones());
     }
 
     @Test

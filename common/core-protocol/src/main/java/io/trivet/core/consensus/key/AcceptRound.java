@@ -49,7 +49,6 @@ final class AcceptRound {
 
     Future<Void> start(String reason) {
         leadership.env().listener().onProposed(proposer.partition(), queue.key(), row, reason);
-        sent.keys().add(queue.key());
         settlingRound = sent.unsettled().onWriteStarted();
         sent.observers().onSent(queue.key(), row);
         sendToMissing(

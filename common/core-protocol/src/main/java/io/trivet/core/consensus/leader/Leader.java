@@ -122,6 +122,10 @@ public final class Leader {
         return maintenance.replicasBehind();
     }
 
+    public long tombstoneCount() {
+        return maintenance.tombstoneCount();
+    }
+
     public Leadership leadership() {
         return leadership;
     }

@@ -15,6 +15,7 @@ import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.sharing.SharingCache;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,17 +24,19 @@ import java.util.Optional;
  * tombstones.
  */
 final class ExpirySweep {
-    private static final int MAX_DEFERRED = 1_000;
+    /** A purge takes two round trips, so one at a time is too slow for distant replicas. Many would delay clients. */
+    private static final int CONCURRENT_PURGES = 4;
 
     private final Leadership leadership;
     private final KeyCache cache;
     private final SentKeyFilter sentKeys;
     private final SharingCache sharing;
     private final AntiEntropy antiEntropy;
-    private final List<RowSummary> awaitingNewBallot = new ArrayList<>();
     private Optional<Future<Void>> replicaProbe = Optional.empty();
     private Optional<KeySelection> nextPage = Optional.empty();
     private Optional<Future<Boolean>> comparison = Optional.empty();
+    private long tombstonesLeft;
+    private long tombstonesLeftByLastSweep;
     private long workMillis;
     private long nextSweepMillis;
     private long nextRenewalMillis;
@@ -58,44 +61,79 @@ final class ExpirySweep {
             return Future.succeededFuture();
         }
         if (nextPage.isEmpty()) {
-            awaitingNewBallot.clear();
+            tombstonesLeft = 0;
             workMillis = 0;
         }
         comparison = Optional.empty();
         replicaProbe = Optional.empty();
         KeySelection due = nextPage.orElseGet(() -> KeySelection.Due.until(leadership.wallClockMillis()));
         return RetryingRequest.listOwnKeys(leadership.proposer(), due)
-                .compose(
-                        page -> FutureSequence.forEach(page.keys(), this::visit).map(page))
-                .compose(page -> {
+                .compose(page -> visit(page.keys()).map(page))
+                .map(page -> {
                     workMillis += leadership.nowMillis() - startMillis;
                     nextPage = page.hasMore() ? Optional.of(due.after(page.last())) : Optional.empty();
-                    return page.hasMore() ? Future.succeededFuture() : finish();
+                    if (!page.hasMore()) {
+                        finish();
+                    }
+                    return null;
                 });
     }
 
-    private Future<Void> finish() {
+    /** Returns how many tombstones the last sweep has left, or the running sweep if it has already left more. */
+    long tombstoneCount() {
+        return Math.max(tombstonesLeft, tombstonesLeftByLastSweep);
+    }
+
+    private void finish() {
+        tombstonesLeftByLastSweep = tombstonesLeft;
         nextSweepMillis = leadership.nowMillis()
                 + leadership.settings().times().maintenance().sweeps().millisAfter(workMillis);
-        return shouldRenewBallot() ? renewBallotAndPurge() : Future.succeededFuture();
     }
 
-    private Future<Void> visit(RowSummary stored) {
-        // A row with an intent neither expires nor is purged (T2).
-        if (stored.key().equals(PurgeWatermark.KEY) || stored.dueAt() == KeyState.INTENT_DUE_AT) {
+    private Future<Void> visit(List<RowSummary> page) {
+        List<RowSummary> expired = new ArrayList<>();
+        List<RowSummary> tombstones = new ArrayList<>();
+        for (RowSummary stored : page) {
+            // A row with an intent neither expires nor is purged (T2).
+            if (stored.key().equals(PurgeWatermark.KEY) || stored.dueAt() == KeyState.INTENT_DUE_AT) {
+                continue;
+            }
+            (stored.tombstone() ? tombstones : expired).add(stored);
+        }
+        // The watermark for the newest tombstone covers most older ones, which then need no write of their own.
+        Collections.reverse(tombstones);
+        return FutureSequence.forEach(expired, this::expire)
+                .compose(done -> renewBallotIfNeeded(tombstones))
+                .compose(done -> FutureSequence.forEachInBatches(tombstones, CONCURRENT_PURGES, this::purgeOrCount));
+    }
+
+    private Future<Void> expire(RowSummary value) {
+        return cache.get(value.key()).expire().recover(KeyInDoubtException::skip);
+    }
+
+    /** A fresh ballot is above every tombstone, so one renewal serves the rest of the sweep. */
+    private Future<Void> renewBallotIfNeeded(List<RowSummary> tombstones) {
+        boolean needed = tombstones.stream()
+                .anyMatch(tombstone -> TombstonePurge.isOldEnough(leadership, tombstone) && !isAllowed(tombstone));
+        if (!needed || !mayRenewBallot()) {
             return Future.succeededFuture();
         }
-        if (!stored.tombstone()) {
-            return cache.get(stored.key()).expire().recover(KeyInDoubtException::skip);
-        }
-        return TombstonePurge.isOldEnough(leadership, stored) ? purge(stored) : Future.succeededFuture();
+        nextRenewalMillis = leadership.nowMillis() + TombstonePurge.graceMillis(leadership) / 4;
+        return leadership.renewBallot();
     }
 
-    private Future<Void> purge(RowSummary tombstone) {
-        if (!TombstonePurge.isAllowed(leadership.ballot(), sentKeys, tombstone.key(), tombstone.stamp())) {
-            if (awaitingNewBallot.size() < MAX_DEFERRED) {
-                awaitingNewBallot.add(tombstone);
-            }
+    /** Renewals pause the leader, so they are rate-limited. A replica change renews the ballot anyway. */
+    private boolean mayRenewBallot() {
+        return !leadership.config().isJoint() && !leadership.isPaused() && leadership.nowMillis() >= nextRenewalMillis;
+    }
+
+    private boolean isAllowed(RowSummary tombstone) {
+        return TombstonePurge.isAllowed(leadership.ballot(), sentKeys, tombstone.key(), tombstone.stamp());
+    }
+
+    private Future<Void> purgeOrCount(RowSummary tombstone) {
+        if (!TombstonePurge.isOldEnough(leadership, tombstone) || !isAllowed(tombstone)) {
+            tombstonesLeft++;
             return Future.succeededFuture();
         }
         // If the purge fails, for example because a replica is down, the next sweep tries again.
@@ -104,6 +142,7 @@ final class ExpirySweep {
                 .compose(all -> new TombstonePurge(
                                 leadership, cache, sentKeys, sharing, tombstone.key(), tombstone.stamp())
                         .run())
+                .onFailure(cause -> tombstonesLeft++)
                 .otherwiseEmpty();
     }
 
@@ -124,22 +163,6 @@ final class ExpirySweep {
                 .compose(done -> antiEntropy.hasSpread(ballot)
                         ? Future.succeededFuture()
                         : Future.failedFuture("a replica is not up to date"));
-    }
-
-    /** Renewals pause the leader, so they are rate-limited. A replica change renews the ballot anyway. */
-    private boolean shouldRenewBallot() {
-        return !awaitingNewBallot.isEmpty()
-                && !leadership.config().isJoint()
-                && !leadership.isPaused()
-                && leadership.nowMillis() >= nextRenewalMillis;
-    }
-
-    /** A fresh ballot is above every tombstone, and no rows have been sent under it yet. */
-    private Future<Void> renewBallotAndPurge() {
-        nextRenewalMillis = leadership.nowMillis() + TombstonePurge.graceMillis(leadership) / 4;
-        comparison = Optional.empty();
-        List<RowSummary> tombstones = List.copyOf(awaitingNewBallot);
-        return leadership.renewBallot().compose(prepared -> FutureSequence.forEach(tombstones, this::purge));
     }
 
     /** Probes once per page and outside the keys' queues, so that an unavailable replica does not block writes. */

@@ -66,6 +66,10 @@ public final class LeaderMaintenance {
         return antiEntropy.behind();
     }
 
+    public long tombstoneCount() {
+        return sweep.tombstoneCount();
+    }
+
     /** Starts the next pass without waiting for the interval. */
     public void runSoon() {
         if (running) {

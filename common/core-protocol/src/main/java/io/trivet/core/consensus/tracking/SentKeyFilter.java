@@ -4,8 +4,10 @@ import io.trivet.core.data.Bytes;
 import java.util.BitSet;
 
 /**
- * A Bloom filter of the keys for which rows were sent under the current ballot. A false positive only delays a
- * purge until the next ballot.
+ * A Bloom filter of the keys whose rows a repair or a sync has sent under the current ballot. A false positive only
+ * delays a purge until the next ballot.
+ *
+ * <p>Writes would soon fill the filter, and need no entry: their rows have the current ballot, which forbids a purge.
  */
 public final class SentKeyFilter {
     private static final int BITS = 1 << 13;
