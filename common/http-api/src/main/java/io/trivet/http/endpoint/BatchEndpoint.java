@@ -161,7 +161,7 @@ public final class BatchEndpoint implements Endpoint {
         private void startNext(Iterator<Integer> operationsOfKey) {
             int index = operationsOfKey.next();
             ParsedOperation item = items.get(index);
-            int bytes = item.isRead() ? BYTES_PER_READ : item.action().valueBytes();
+            int bytes = item.isRead() ? BYTES_PER_READ : service.calls().replicatedBytes(item.key(), item.action());
             long millis = deadline.millisLeft();
             Optional<RequestAudit> audit = batchAudit
                     .filter(batch -> !item.isRead())

@@ -2,10 +2,12 @@ package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Author;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
@@ -15,6 +17,7 @@ import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.StoredLimit;
+import io.trivet.core.undo.HistoryRuleStore;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.http.server.Caller;
@@ -52,10 +55,17 @@ public final class ClusterCalls {
 
     private static final long RETRY_MILLIS = 200;
 
+    /** A guess, because only the leader knows the size. With it, a batch still runs 32 such writes at a time. */
+    private static final int BYTES_PER_HISTORY = 8 << 10;
+
+    private static final long RULES_REFRESH_MILLIS = 5_000;
+
     private final Backend backend;
     private final Queues queues;
     private final RequestMemory memory;
     private final Scheduler scheduler;
+    private HistoryRules historyRules = HistoryRules.NONE;
+    private long nextRulesRefresh = Long.MIN_VALUE;
 
     /**
      * @param requests admits every request for keys
@@ -78,9 +88,23 @@ public final class ClusterCalls {
             caller.turn().weigh(operations);
             return Future.succeededFuture().compose(now -> rest.get());
         }
+        refreshHistoryRules();
         caller.turn().leave();
         Work work = new Work(Work.Kind.ORDINARY, operations, 0, (long) operations * ResultJson.BYTES_PER_OPERATION);
         return inTurn(queues.bulk, caller, work, timeoutMillis, rest);
+    }
+
+    /** No request waits for the rules, because outdated rules only make a weight less exact. */
+    private void refreshHistoryRules() {
+        if (scheduler.nowMillis() >= nextRulesRefresh) {
+            nextRulesRefresh = scheduler.nowMillis() + RULES_REFRESH_MILLIS;
+            new HistoryRuleStore(backend.operations()::submit).read().onSuccess(read -> historyRules = read.rules());
+        }
+    }
+
+    /** Estimates the bytes that a write replicates. They include the key's whole history, however small the write. */
+    public int replicatedBytes(Bytes key, Action write) {
+        return write.valueBytes() + (historyRules.covering(key).isPresent() ? BYTES_PER_HISTORY : 0);
     }
 
     /** Runs the rest of a request that has given up its turn to wait for something else. */
@@ -181,7 +205,11 @@ public final class ClusterCalls {
 
         Future<TransactionOutcome> run(int maxReadBytes, StoredLimit stored, long storedBytes) {
             int readBytes = maxReadBytes > SMALL_BYTES ? maxReadBytes : 0;
-            long bytes = transaction.putBytes() + readBytes + storedBytes;
+            long writtenBytes = transaction.operations().stream()
+                    .filter(item -> !item.isRead())
+                    .mapToLong(item -> replicatedBytes(item.key(), item.action()))
+                    .sum();
+            long bytes = writtenBytes + readBytes + storedBytes;
             Work work = new Work(Work.Kind.ORDINARY, transaction.weight(), bytes, transaction.putBytes());
             Future<TransactionOutcome> outcome = bytes <= SMALL_BYTES
                     ? send(transaction.withLimits(maxReadBytes, stored, transaction.timeoutMillis()))
