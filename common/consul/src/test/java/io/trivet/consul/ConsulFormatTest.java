@@ -46,6 +46,6 @@ final class ConsulFormatTest {
     private static ConsulEntry entryWithType(String type) {
         KeyClock clock = KeyClock.of(FENCING_NUMBER);
         return ConsulEntry.of(
-                new ListedKey(KEY, RowStamp.NONE, 1, KeyState.NEVER, 0, type, 0, Optional.of(Bytes.EMPTY), clock));
+                new ListedKey(KEY, RowStamp.NONE, 1, KeyState.NEVER, 0, type, 0, Optional.of(Bytes.EMPTY), clock, 0));
     }
 }

@@ -2591,6 +2591,10 @@ components:
       properties:
         keys: { type: array, items: { $ref: '#/components/schemas/KeyItem' } }
         deleted: { type: array, items: { type: string }, description: Absent if the page has no deleted key }
+        history_bytes:
+          type: object
+          additionalProperties: { type: integer }
+          description: With `deleted=true`, the size of the history of each key that has one. It needs cluster version 4.
         folders: { type: array, items: { type: string }, description: Absent if the page has no folder }
         next: { $ref: '#/components/schemas/Next' }
     KeyItem:
@@ -2638,7 +2642,7 @@ components:
             required: [change, time, fencing_number]
             properties:
               change:
-                enum: [put, increment, delete, expire, undo, earlier]
+                enum: [put, increment, touch, delete, expire, undo, earlier]
                 description: The value `earlier` marks the state before the first recorded change
               time: { type: string, format: date-time }
               user: { type: string }
@@ -2655,7 +2659,7 @@ components:
       required: [id, writes]
       properties:
         id: { type: string, format: uuid }
-        writes: { type: integer, description: 'The number of its writes, including deletes of absent keys' }
+        writes: { type: integer, description: 'The number of keys that it has changed. Before cluster version 4, deletes of absent keys counted too.' }
     ErasedHistory:
       type: object
       properties:
@@ -2666,6 +2670,7 @@ components:
       properties:
         to: { type: string, format: date-time }
         next: { $ref: '#/components/schemas/Next' }
+        skipped: { type: integer, description: 'The number of steps on this page with `skip` or `unknown`. These keys have changed, and will not be undone.' }
         steps:
           type: array
           items:
@@ -2682,6 +2687,8 @@ components:
               size: { type: integer, description: The size of the restored value }
               changed_at: { type: string, format: date-time, description: The time of the newest change }
               user: { type: string, description: The author of the newest change }
+              expires_at: { type: string, format: date-time, description: The expiry of the present value. A process may own such a key. }
+              time_unclear: { type: boolean, description: 'A clock was wrong, so the step may choose the wrong version' }
               loses_value: { type: boolean, description: The present value is too large for the history }
               transactions:
                 description: The transactions whose writes to this key the step takes back

@@ -76,7 +76,7 @@ final class BackupEndpointsTest {
     @Test
     void streamsCopiesRestartsAndUpdatesAsDocumented() throws IOException, InterruptedException {
         ListedKey item = new ListedKey(
-                Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, Optional.of(Bytes.utf8("v")), KeyClock.NONE);
+                Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, Optional.of(Bytes.utf8("v")), KeyClock.NONE, 0);
         Deque<BackupResponse> script = new ArrayDeque<>(List.of(
                 BackupResponse.of(Status.DONE),
                 BackupResponse.of(Status.START_AGAIN),
@@ -113,7 +113,8 @@ final class BackupEndpointsTest {
                 "t",
                 1,
                 Optional.of(Bytes.utf8("v")),
-                new KeyClock(0, shared));
+                new KeyClock(0, shared),
+                0);
         SERVER.backups = (request, timeout) -> request.partition() == 1 && request.step() instanceof Step.Copy
                 ? Future.succeededFuture(new BackupResponse(Status.DONE, List.of(item), List.of()))
                 : respond(Status.DONE);

@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.AddressLookup;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -72,6 +73,14 @@ final class LaneReplicaClient implements ReplicaClient {
     @Override
     public WorkerHealth health() {
         return directory.health();
+    }
+
+    @Override
+    public boolean hasFourthVersion() {
+        return localReplicas
+                .flatMap(LaneReplicas::map)
+                .filter(ClusterMap::hasFourthVersion)
+                .isPresent();
     }
 
     /** Other workers may have a different number of lanes, so the result depends on the partition. */

@@ -16,6 +16,8 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.listing.LaneKeyListing;
+import io.trivet.core.listing.LanePage;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.RpcRequest;
@@ -54,7 +56,7 @@ final class LaneRpcHandler implements RpcHandler {
         } else if (request instanceof RpcRequest.Execute execution) {
             return execute(execution.request()).map(RpcResponse.Executed::new);
         } else if (request instanceof RpcRequest.ListKeys listing) {
-            return keyListing.list(listing.query()).map(page -> new RpcResponse.KeyPage(page, true));
+            return keyListing.list(listing.query()).map(page -> new RpcResponse.KeyPage(inClusterFormat(page), true));
         } else if (request instanceof RpcRequest.Mark marking) {
             return keyListing.mark(marking.mark()).map(RpcResponse.Marked::new);
         } else if (request instanceof RpcRequest.GetStoredRow stored) {
@@ -80,6 +82,18 @@ final class LaneRpcHandler implements RpcHandler {
             return Future.succeededFuture(new RpcResponse.Ok());
         }
         return Future.failedFuture("unsupported request for a lane");
+    }
+
+    /** Release 1.2 cannot read the size of a history. */
+    private LanePage inClusterFormat(LanePage page) {
+        if (lane.replicas()
+                .flatMap(LaneReplicas::map)
+                .filter(ClusterMap::hasFourthVersion)
+                .isPresent()) {
+            return page;
+        }
+        var items = page.items().stream().map(item -> item.withHistoryBytes(0)).toList();
+        return new LanePage(items, page.hasMore(), page.unservedPartitions());
     }
 
     @Override

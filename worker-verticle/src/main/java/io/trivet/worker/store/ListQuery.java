@@ -39,20 +39,21 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
     private static final String SQL = Fence.READ_GUARD + """
             select l.key, case when l.bytes_before < $9 then l.state end,
               case when $8 and l.bytes_before < $9 then l.value end,
-              l.digest, l.size, l.bytes_before, l.surplus, l.partition, l.span, %1$s as served
+              l.digest, l.size, l.bytes_before, l.surplus, l.partition, l.span, l.history_bytes, %1$s as served
             from f left join lateral (
               select r.*, s.span, sum(r.bytes) over (rows unbounded preceding) - r.bytes as bytes_before
               from unnest($4::bytea[], $5::bytea[]) with ordinality as s(low, high, span), lateral (%2$s limit $6) r
               where %1$s limit greatest($6, %3$d)
             ) l on true""";
 
-    private static final String COLUMNS =
-            """
+    private static final String COLUMNS = """
             %s as state, case when $8 then %s end as digest,
             octet_length(value) as size, case when $8 then value end as value,
             case when $8 then coalesce(octet_length(value), 0) else 0 end
-              + case when %s then octet_length(state) else 0 end as bytes
-            """.formatted(StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED);
+              + case when %s then octet_length(state) else 0 end as bytes,
+            case when $11 then %s else 0 end as history_bytes
+            """.formatted(
+                    StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED, StateColumn.HISTORY_BYTES);
 
     /** A row with a history may be due although its value has not expired. */
     private static final String IS_LISTED =
@@ -211,7 +212,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             }
             hasMore |= surplus || items.size() == request.limit || row.getLong("bytes_before") >= request.maxBytes();
             if (!hasMore) {
-                items.add(item(row, request.withValues()));
+                items.add(item(row, request.withValues()).withHistoryBytes(row.getInteger("history_bytes")));
             }
         }
         boolean shortened = hasMore ? span > 1 && items.size() < request.limit : truncated && rows.isEmpty();

@@ -36,6 +36,9 @@ final class StateColumn {
             "substring(r.state from %d for (%s & x'3fffffff'::int)::int)"
                     .formatted(HEADER_BYTES + 1, number(LENGTH_AT, Integer.BYTES)));
 
+    static final String HISTORY_BYTES = "case when %s then greatest(0, octet_length(r.state) - %d - %s) else 0 end"
+            .formatted(HAS_HISTORY, HEADER_BYTES, number(LENGTH_AT, Integer.BYTES));
+
     private StateColumn() {}
 
     private static String plain(String column, String fromHeader) {

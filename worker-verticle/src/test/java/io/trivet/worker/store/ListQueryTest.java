@@ -93,6 +93,11 @@ class ListQueryTest {
         ListPage withDeleted = await(store.list(ALL, all.andDeletedKeys(), 10, 1_000));
         assertEquals(List.of("deleted", "kept", "plain"), keys(withDeleted));
         assertTrue(withDeleted.items().get(0).isDeleted());
+        int bytes =
+                withDueHistory(entry("any", 1, 1, "v")).row().state().history().encodedBytes();
+        assertEquals(
+                List.of(bytes, bytes, 0),
+                withDeleted.items().stream().map(ListedKey::historyBytes).toList());
     }
 
     private static Row.Entry withDueHistory(Row.Entry entry) {

@@ -18,6 +18,8 @@ final class ListCodec {
 
     private static final int REVERSE = 1;
     private static final int WITH_DELETED = 2;
+    private static final int HAS_VALUE = 1;
+    private static final int HAS_HISTORY = 2;
 
     private ListCodec() {}
 
@@ -77,7 +79,11 @@ final class ListCodec {
         out.writeVarint(item.writtenAt());
         out.writeString(item.contentType());
         out.writeVarint(item.size());
-        out.writeOptional(item.value(), ByteWriter::writeBytes);
+        out.writeByte((item.value().isPresent() ? HAS_VALUE : 0) | (item.historyBytes() > 0 ? HAS_HISTORY : 0));
+        item.value().ifPresent(out::writeBytes);
+        if (item.historyBytes() > 0) {
+            out.writeVarint(item.historyBytes());
+        }
         if (extended) {
             out.writeVarint(item.fencingNumber());
         }
@@ -96,8 +102,10 @@ final class ListCodec {
         long writtenAt = in.readVarint();
         String contentType = in.readString();
         int size = in.readVarint(Integer.MAX_VALUE);
-        Optional<Bytes> value = in.readOptional(ByteReader::readBytes);
+        int flags = in.readByte(HAS_VALUE | HAS_HISTORY);
+        Optional<Bytes> value = (flags & HAS_VALUE) != 0 ? Optional.of(in.readBytes()) : Optional.empty();
+        int historyBytes = (flags & HAS_HISTORY) != 0 ? in.readVarint(Integer.MAX_VALUE) : 0;
         KeyClock clock = new KeyClock(extended ? in.readVarint() : 0, value.isEmpty() ? Bytes.EMPTY : in.readBytes());
-        return new ListedKey(key, etag, version, expiresAt, writtenAt, contentType, size, value, clock);
+        return new ListedKey(key, etag, version, expiresAt, writtenAt, contentType, size, value, clock, historyBytes);
     }
 }

@@ -10,6 +10,7 @@ import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.IntentCodec;
@@ -31,6 +32,11 @@ final class StepCodec {
     private static final int DECIDE = 2;
     private static final int RESOLVE = 3;
     private static final int WRITE_INTENT_WITH_LIMIT = 4;
+    private static final int DECIDE_WITH_INFO = 5;
+    private static final int RESOLVE_WITH_INFO = 6;
+    private static final int ENDED = 0;
+    private static final int OBSERVED = 1;
+    private static final int OBSERVED_WITH_TIME = 2;
     private static final int MATCHES = 0;
     private static final int HELD = 1;
     private static final int HELD_WITH_NUMBER = 2;
@@ -55,14 +61,16 @@ final class StepCodec {
             writeQuery(out, inspect.query());
             out.writeBoolean(inspect.holdsIntents());
         } else if (step instanceof Decide decide) {
-            out.writeByte(DECIDE);
+            out.writeByte(decide.info().isPresent() ? DECIDE_WITH_INFO : DECIDE);
             out.writeStamp(decide.intent());
             out.writeOptional(decide.decision(), StepCodec::writeDecision);
             out.writeList(decide.others(), IntentCodec::writeName);
+            decide.info().write(out);
         } else if (step instanceof Resolve resolve) {
-            out.writeByte(RESOLVE);
+            out.writeByte(resolve.info().isPresent() ? RESOLVE_WITH_INFO : RESOLVE);
             out.writeStamp(resolve.intent());
             out.writeBoolean(resolve.apply());
+            resolve.info().write(out);
         }
     }
 
@@ -79,9 +87,14 @@ final class StepCodec {
                         readQuery(in, key),
                         kind == WRITE_INTENT ? WriteIntent.ANY_SIZE : in.readVarint(Integer.MAX_VALUE));
             case INSPECT -> new Inspect(readQuery(in, key), in.readBoolean());
-            case DECIDE ->
-                new Decide(in.readStamp(), in.readOptional(StepCodec::readDecision), IntentCodec.readNames(in));
-            case RESOLVE -> new Resolve(in.readStamp(), in.readBoolean());
+            case DECIDE, DECIDE_WITH_INFO ->
+                new Decide(
+                        in.readStamp(),
+                        in.readOptional(StepCodec::readDecision),
+                        IntentCodec.readNames(in),
+                        CommitInfo.readIf(kind == DECIDE_WITH_INFO, in));
+            case RESOLVE, RESOLVE_WITH_INFO ->
+                new Resolve(in.readStamp(), in.readBoolean(), CommitInfo.readIf(kind == RESOLVE_WITH_INFO, in));
             default -> throw malformed("unknown step of a transaction");
         };
     }
@@ -139,15 +152,20 @@ final class StepCodec {
     }
 
     static void writeOutcome(ByteWriter out, StepReply outcome) {
-        out.writeBoolean(outcome instanceof Observed);
         if (outcome instanceof Observed observed) {
+            boolean hasTime = observed.proposedTime() != CommitInfo.NO_TIME;
+            out.writeByte(hasTime ? OBSERVED_WITH_TIME : OBSERVED);
             out.writeVarint(observed.fencingNumber());
             out.writeVarint(observed.failedCondition() + 1L);
             out.writeVarint(observed.size());
             out.writeOptional(observed.row(), RowCodec::write);
             out.writeStamp(observed.intent());
             out.writeOptional(observed.reply(), OperationCodec::writeReply);
+            if (hasTime) {
+                out.writeVarint(observed.proposedTime());
+            }
         } else if (outcome instanceof Ended ended) {
+            out.writeByte(ENDED);
             out.writeByte(ended.fate().ordinal());
             out.writeOptional(ended.decision(), (to, stored) -> {
                 to.writeStamp(stored.intent());
@@ -157,14 +175,16 @@ final class StepCodec {
     }
 
     static StepReply readOutcome(ByteReader in) {
-        if (in.readBoolean()) {
+        int kind = in.readByte(OBSERVED_WITH_TIME);
+        if (kind != ENDED) {
             return new Observed(
                     in.readVarint(),
                     in.readVarint(Integer.MAX_VALUE) - 1,
                     in.readVarint(Integer.MAX_VALUE),
                     in.readOptional(RowCodec::read),
                     in.readStamp(),
-                    in.readOptional(OperationCodec::readReply));
+                    in.readOptional(OperationCodec::readReply),
+                    kind == OBSERVED ? CommitInfo.NO_TIME : in.readVarint());
         }
         return new Ended(
                 readConstant(in, Fate.values()),

@@ -95,7 +95,13 @@ public class ProtocolSamples extends RowSamples {
                 () -> new Rejected(reasons[random.nextInt(reasons.length)], random.nextInt(300) - 1, id()),
                 () -> new OperationOutcome.TooLarge(1 << 20),
                 () -> new StepReply.Observed(
-                        number(), natural() - 1, natural(), optional(this::row), stamp(), optional(this::reply)),
+                        number(),
+                        natural() - 1,
+                        natural(),
+                        optional(this::row),
+                        stamp(),
+                        optional(this::reply),
+                        number()),
                 () -> new StepReply.Ended(
                         StepReply.Fate.values()[random.nextInt(StepReply.Fate.values().length)],
                         optional(() -> new StoredDecision(stamp(), decision()))),

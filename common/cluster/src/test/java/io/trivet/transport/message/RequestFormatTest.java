@@ -26,6 +26,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeySpan;
@@ -209,6 +210,17 @@ final class RequestFormatTest {
                         new TransactionStep.Decide(STAMP, Optional.of(new Decision(kind, 7)), List.of(INTENT_NAME)),
                         Precondition.NONE,
                         false));
+    }
+
+    @Test
+    void fourthVersion() throws IOException {
+        SampleFile fourth = new SampleFile(4, "requests");
+        CommitInfo info = new CommitInfo(TIME, 2);
+        Action decide = new TransactionStep.Decide(STAMP, Optional.of(Decision.COMMITTED), List.of(INTENT_NAME), info);
+        Action resolve = new TransactionStep.Resolve(STAMP, true, info);
+        fourth.add(FORMAT, "execute.decide-with-info", execute(decide, Precondition.NONE, false));
+        fourth.add(FORMAT, "execute.resolve-with-info", execute(resolve, Precondition.NONE, false));
+        fourth.verify();
     }
 
     private void addHistories() {

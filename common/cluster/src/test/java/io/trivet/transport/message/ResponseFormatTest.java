@@ -98,6 +98,16 @@ final class ResponseFormatTest {
         second.verify();
     }
 
+    @Test
+    void fourthVersion() throws IOException {
+        SampleFile fourth = new SampleFile(4, "responses");
+        StepReply observed = new StepReply.Observed(40, 2, 5, Optional.empty(), STAMP, Optional.empty(), TIME);
+        fourth.add(FORMAT, "executed.observed-with-time", executed(observed));
+        LanePage page = new LanePage(List.of(WITH_VALUE.withHistoryBytes(300)), false, List.of());
+        fourth.add(FORMAT, "key-page-with-history", new RpcResponse.KeyPage(page, true));
+        fourth.verify();
+    }
+
     private static ListedKey withoutFencingNumber(ListedKey item) {
         return new ListedKey(
                 item.key(),
@@ -108,7 +118,8 @@ final class ResponseFormatTest {
                 item.contentType(),
                 item.size(),
                 item.value(),
-                new KeyClock(0, item.shared()));
+                new KeyClock(0, item.shared()),
+                0);
     }
 
     private void addNodeResponses() {
@@ -188,7 +199,7 @@ final class ResponseFormatTest {
         add(
                 "executed.observed",
                 executed(new StepReply.Observed(
-                        40, 2, 5, Optional.of(ROW), OLDER_STAMP, Optional.of(reply(WriteReply.Kind.CREATED)))));
+                        40, 2, 5, Optional.of(ROW), OLDER_STAMP, Optional.of(reply(WriteReply.Kind.CREATED)), 0)));
         file.addEach(
                 FORMAT,
                 "executed.done",

@@ -237,7 +237,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
     private ListedKey listedKey() {
         Optional<Bytes> value = optional(this::bytes);
         KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
-        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), value, clock);
+        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), value, clock, 0);
     }
 
     public ClusterMap map() {

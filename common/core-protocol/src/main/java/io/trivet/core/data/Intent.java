@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param next the state after a commit. Its only recent operation is the transaction. It is empty if the transaction
  *     only reads the key.
  * @param committed the transaction's other intents, once it is committed. Only an anchor has this list.
+ * @param commitInfo is stored with that list, so that a new leader of the anchor sends the same time
  */
 public record Intent(
         RowStamp stamp,
@@ -22,7 +23,8 @@ public record Intent(
         int patienceMillis,
         Optional<Name> anchor,
         Optional<KeyState> next,
-        List<Name> committed) {
+        List<Name> committed,
+        CommitInfo commitInfo) {
 
     /** Identifies one intent in the whole cluster. */
     public record Name(Bytes key, RowStamp stamp) {}
@@ -32,8 +34,8 @@ public record Intent(
         return !committed.isEmpty();
     }
 
-    public Intent committedWith(List<Name> others) {
-        return new Intent(stamp, transaction, attempt, patienceMillis, anchor, next, others);
+    public Intent committedWith(List<Name> others, CommitInfo info) {
+        return new Intent(stamp, transaction, attempt, patienceMillis, anchor, next, others, info);
     }
 
     /** Returns the size of the next value, of its history and of the listed keys. */

@@ -72,9 +72,13 @@ public record KeySpan(
 
     /** Returns empty for a tombstone that this list leaves out. */
     public Optional<ListedKey> itemOf(Bytes key, Row row, boolean withValue) {
-        return withDeleted && row.isTombstone() && !row.state().history().isEmpty()
-                ? Optional.of(ListedKey.deleted(key, row.state()))
-                : ListedKey.of(key, row, withValue);
+        Optional<ListedKey> present = ListedKey.of(key, row, withValue);
+        StoredHistory history = row.state().history();
+        if (!withDeleted || history.isEmpty()) {
+            return present;
+        }
+        ListedKey item = present.orElseGet(() -> ListedKey.deleted(key, row.state()));
+        return Optional.of(item.withHistoryBytes(history.encodedBytes()));
     }
 
     /** Also skips the rest of the key's folder. */

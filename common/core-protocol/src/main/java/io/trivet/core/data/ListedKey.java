@@ -8,6 +8,7 @@ import java.util.Optional;
  * @param size the size of the value in bytes
  * @param value empty unless the request included values
  * @param clock has shared bytes only together with the value
+ * @param historyBytes the size of the stored history, or 0 unless the request included deleted keys
  */
 public record ListedKey(
         Bytes key,
@@ -18,14 +19,15 @@ public record ListedKey(
         String contentType,
         int size,
         Optional<Bytes> value,
-        KeyClock clock) {
+        KeyClock clock,
+        int historyBytes) {
     public static ListedKey folder(Bytes name) {
-        return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Optional.empty(), KeyClock.NONE);
+        return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Optional.empty(), KeyClock.NONE, 0);
     }
 
     public static ListedKey deleted(Bytes key, KeyState state) {
         return new ListedKey(
-                key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), "", 0, Optional.empty(), KeyClock.NONE);
+                key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), "", 0, Optional.empty(), KeyClock.NONE, 0);
     }
 
     /** Returns empty for a tombstone. */
@@ -46,7 +48,12 @@ public record ListedKey(
                 content.mediaType(),
                 size,
                 withValue ? Optional.of(content.bytes()) : Optional.empty(),
-                withValue ? state.clock() : KeyClock.of(state.fencingNumber()));
+                withValue ? state.clock() : KeyClock.of(state.fencingNumber()),
+                0);
+    }
+
+    public ListedKey withHistoryBytes(int bytes) {
+        return new ListedKey(key, etag, version, expiresAt, writtenAt, contentType, size, value, clock, bytes);
     }
 
     public Bytes shared() {

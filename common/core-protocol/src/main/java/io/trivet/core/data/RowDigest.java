@@ -50,7 +50,8 @@ public final class RowDigest {
         for (Intent.Name other : intent.committed()) {
             hash = add(hash, name(other, seed));
         }
-        return hash;
+        CommitInfo info = intent.commitInfo();
+        return info.isPresent() ? add(add(hash, info.time()), info.changedKeys()) : hash;
     }
 
     private static long name(Intent.Name name, long seed) {

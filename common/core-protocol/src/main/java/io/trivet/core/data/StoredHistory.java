@@ -13,6 +13,12 @@ public record StoredHistory(Bytes bytes, long dueAt) {
         return bytes.isEmpty();
     }
 
+    public int encodedBytes() {
+        ByteWriter out = new ByteWriter();
+        write(out);
+        return isEmpty() ? 0 : out.length();
+    }
+
     public void write(ByteWriter out) {
         out.writeBytes(bytes);
         out.writeExpiry(dueAt);

@@ -62,7 +62,12 @@ public sealed interface TransactionStep extends Operation.Action {
      * @param decision is empty for an abort, which the anchor does not remember
      * @param others the intents that a commit applies
      */
-    record Decide(RowStamp intent, Optional<Decision> decision, List<Intent.Name> others) implements TransactionStep {
+    record Decide(RowStamp intent, Optional<Decision> decision, List<Intent.Name> others, CommitInfo info)
+            implements TransactionStep {
+        public Decide(RowStamp intent, Optional<Decision> decision, List<Intent.Name> others) {
+            this(intent, decision, others, CommitInfo.NONE);
+        }
+
         public static Decide abort(RowStamp intent) {
             return new Decide(intent, Optional.empty(), List.of());
         }
@@ -73,5 +78,9 @@ public sealed interface TransactionStep extends Operation.Action {
     }
 
     /** Applies or drops this intent, if the key still has it. */
-    record Resolve(RowStamp intent, boolean apply) implements TransactionStep {}
+    record Resolve(RowStamp intent, boolean apply, CommitInfo info) implements TransactionStep {
+        public Resolve(RowStamp intent, boolean apply) {
+            this(intent, apply, CommitInfo.NONE);
+        }
+    }
 }

@@ -12,6 +12,7 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.lock.LockCodec;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * One version of a key, and the change that made it.
@@ -27,6 +28,11 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
     private static final int FIXED_BYTES = 96;
 
     private static final int MAX_BYTES_PER_CHAR = 3;
+
+    /** Consul's API takes only this form for a held key. Users can write any other media type without that effect. */
+    private static final Pattern HELD_IN_CONSUL = Pattern.compile("application/octet-stream(;consul-flags=\\d{1,20})?"
+            + ";consul-session=[0-9a-f-]{36}(;consul-behavior=delete)?"
+            + "(;consul-lock=\\d{1,18})?(;consul-create=\\d{1,18})?");
 
     /** Rows store the ordinal. Only append to this list. */
     public enum Kind {
@@ -73,7 +79,7 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
     /** Whether this is a lock, or a key that a Consul session holds. Consul's fields are part of the media type. */
     public static boolean isLock(KeyState state) {
         String type = mediaTypeOf(state);
-        return type.equals(LockCodec.MEDIA_TYPE) || type.contains(";consul-session=");
+        return type.equals(LockCodec.MEDIA_TYPE) || HELD_IN_CONSUL.matcher(type).matches();
     }
 
     private static String mediaTypeOf(KeyState state) {
@@ -82,6 +88,10 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
 
     HistoryEntry withState(KeyState other) {
         return of(kind, author, transaction, other.withWrittenAt(time()));
+    }
+
+    HistoryEntry withOrigin(Author other, long time) {
+        return new HistoryEntry(kind, other, transaction, size, state.withWrittenAt(time));
     }
 
     int maxBytes() {

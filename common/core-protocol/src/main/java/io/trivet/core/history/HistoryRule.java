@@ -21,6 +21,11 @@ public record HistoryRule(Bytes prefix, int versions, long ageMillis, long since
         return Math.max(since, wallClockMillis - enforcedAgeMillis);
     }
 
+    /** Leaders get this form. They need its start, so that no revert restores a version from a stopped rule. */
+    public HistoryRule announcedAt(long wallClockMillis) {
+        return new HistoryRule(prefix, versions, ageMillis, earliest(wallClockMillis), enforcedAgeMillis);
+    }
+
     /** Call this once all partitions follow the rule. A longer age does not bring dropped versions back. */
     public HistoryRule enforcedAt(long wallClockMillis) {
         return new HistoryRule(prefix, versions, ageMillis, earliest(wallClockMillis), ageMillis);

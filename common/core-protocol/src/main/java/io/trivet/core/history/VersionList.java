@@ -1,8 +1,10 @@
 package io.trivet.core.history;
 
+import io.trivet.core.data.Author;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.StoredHistory;
@@ -18,6 +20,9 @@ import java.util.Optional;
 public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
     /** Each write replicates the history again. So it may cost no more than a value that counts as small. */
     public static final int MAX_BYTES = KeyState.Content.LARGE_BYTES;
+
+    /** A node can overlook a clock error of half this time. A larger difference means that a clock has jumped. */
+    public static final long MAX_SKEW_MILLIS = 5_000;
 
     private static final int SWEEPS_PER_AGE = 16;
     private static final long MAX_SWEEP_STEP_MILLIS = 3_600_000;
@@ -40,6 +45,22 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
     /** Counts the stored versions before the present one, even if they have aged or their rule is gone. */
     public static int countEarlier(StoredHistory history) {
         return history.isEmpty() ? 0 : decode(history).size() - 1;
+    }
+
+    /** Gives the newest version the time and the size of its transaction (H8). */
+    public static StoredHistory committed(StoredHistory history, CommitInfo info) {
+        List<HistoryEntry> entries = new ArrayList<>(decode(history));
+        HistoryEntry newest = entries.remove(entries.size() - 1);
+        int writes = newest.transaction().isPresent() ? info.changedKeys() : 0;
+        entries.add(newest.withOrigin(new Author(newest.author().user(), writes), info.time()));
+        return new StoredHistory(encode(entries), history.dueAt());
+    }
+
+    private static Bytes encode(List<HistoryEntry> entries) {
+        ByteWriter out =
+                new ByteWriter(entries.stream().mapToInt(HistoryEntry::maxBytes).sum());
+        out.writeList(entries, (to, entry) -> entry.write(to));
+        return Bytes.of(out.toByteArray());
     }
 
     private static List<HistoryEntry> decode(StoredHistory history) {
@@ -66,9 +87,38 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         return entries.get(0).kind() != HistoryEntry.Kind.EARLIER;
     }
 
+    /** A touch is stored as a put, which earlier releases can read. Unlike a put, it keeps the ETag. */
+    public boolean isTouch(int index) {
+        return index > 0
+                && entries.get(index)
+                        .state()
+                        .etag()
+                        .equals(entries.get(index - 1).state().etag());
+    }
+
+    /** Times never fall, unless a clock was set back. Its wrong time must not pass on to later versions (H9). */
+    public long timeInOrder(long time) {
+        return present().time() - time > MAX_SKEW_MILLIS
+                ? time
+                : Math.max(time, present().time());
+    }
+
+    /**
+     * Leaves out the versions that a stopped rule has left behind. Rows keep them until they age, so that a wrong clock
+     * destroys nothing. A rule that starts in the future comes from such a clock.
+     */
+    public VersionList readable(long wallClockMillis) {
+        long since = rule.since() > wallClockMillis + MAX_SKEW_MILLIS ? 0 : rule.since();
+        int first = 0;
+        while (first + 1 < entries.size() && entries.get(first + 1).time() < since) {
+            first++;
+        }
+        return new VersionList(rule, entries.subList(first, entries.size()));
+    }
+
     public VersionList append(HistoryEntry next) {
         List<HistoryEntry> longer = new ArrayList<>(entries);
-        longer.add(next);
+        longer.add(next.withOrigin(next.author(), timeInOrder(next.time())));
         return new VersionList(rule, longer);
     }
 
@@ -83,7 +133,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         } else if (revert.to() == Operation.Action.Revert.TO_ABSENT) {
             return Optional.of(new Operation.Action.Delete());
         }
-        return entries.stream()
+        return readable(wallClockMillis).entries.stream()
                 .filter(entry -> !entry.lacksValue() && !entry.isLock())
                 .map(HistoryEntry::state)
                 .filter(state -> state.fencingNumber() == revert.to() && !state.isExpired(wallClockMillis))
@@ -105,13 +155,16 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         List<HistoryEntry> kept = new ArrayList<>(entries);
         kept.set(kept.size() - 1, present().withState(present().state().withValueBytes(Bytes.EMPTY)));
         int bytes = kept.stream().mapToInt(HistoryEntry::maxBytes).sum();
+        if (present().kind() == HistoryEntry.Kind.UNDO && kept.size() > 1) {
+            // As with the number of versions, the bytes that an undo adds count only from the next write on.
+            bytes -= kept.get(kept.size() - 1).maxBytes()
+                    + kept.get(kept.size() - 2).state().content().length();
+        }
         while (kept.size() > 1 && (bytes > MAX_BYTES || areTooMany(kept, rule))) {
             bytes -= kept.remove(0).maxBytes();
         }
-        ByteWriter out = new ByteWriter(bytes);
-        out.writeList(kept, (to, entry) -> entry.write(to));
         // With a rounded time, most writes leave PostgreSQL's index of due times alone.
         long step = Math.min(MAX_SWEEP_STEP_MILLIS, 1 + rule.ageMillis() / SWEEPS_PER_AGE);
-        return new StoredHistory(Bytes.of(out.toByteArray()), (oldestEndsAt(kept, rule) / step + 1) * step);
+        return new StoredHistory(encode(kept), (oldestEndsAt(kept, rule) / step + 1) * step);
     }
 }

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.StepReply.Ended;
 import io.trivet.core.consensus.protocol.StepReply.Fate;
 import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.Row;
@@ -142,7 +143,8 @@ final class TransactionAttempt {
         boolean remembered = plan.write(anchor.key()).isPresent()
                 && decision.filter(known -> known.kind() != Decision.Kind.RESULT_TOO_LARGE)
                         .isPresent();
-        Decide decide = remembered ? new Decide(anchor.stamp(), decision, others) : Decide.abort(anchor.stamp());
+        Decide decide =
+                remembered ? new Decide(anchor.stamp(), decision, others, commitInfo()) : Decide.abort(anchor.stamp());
         return steps.send(anchor.key(), decide).map(answer -> {
             Ended ended = StepSender.outcome(answer, Ended.class);
             if (ended.fate() != Fate.COMMITTING) {
@@ -163,6 +165,16 @@ final class TransactionAttempt {
                                     .isPresent();
             return decision.filter(any -> confirmed).map(this::result);
         });
+    }
+
+    /** The intents block their keys, so the latest proposed time fits the order of every key (H8). */
+    private CommitInfo commitInfo() {
+        long time =
+                seen.values().stream().mapToLong(Observed::proposedTime).max().orElseThrow();
+        long changedKeys = replies(Decision.COMMITTED).values().stream()
+                .filter(reply -> !reply.isDecline())
+                .count();
+        return time == CommitInfo.NO_TIME ? CommitInfo.NONE : new CommitInfo(time, (int) changedKeys);
     }
 
     private TransactionOutcome result(Decision decision) {

@@ -50,7 +50,10 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
         Scheduler clock = partitions.scheduler();
         // A recovery can lose the last versions of the key, although partitions have them.
         long version = Math.max(before.rules.version() + 1, clock.wallClockMillis());
-        return store(new HistoryRules(version, rules), before.unchanged)
+        List<HistoryRule> announced = rules.stream()
+                .map(rule -> rule.announcedAt(clock.wallClockMillis()))
+                .toList();
+        return store(new HistoryRules(version, announced), before.unchanged)
                 .compose(pending -> partitions
                         .run(new BackupRequest.Step.InstallHistoryRules(pending.rules), millisLeft.getAsLong())
                         .map(pending))

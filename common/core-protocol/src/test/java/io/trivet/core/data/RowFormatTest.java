@@ -83,6 +83,18 @@ final class RowFormatTest {
         file.verify();
     }
 
+    @Test
+    void commitTimes() throws IOException {
+        SampleFile file = new SampleFile(4, "rows");
+        Intent intent = FixedValues.INTENT.committedWith(FixedValues.INTENT.committed(), new CommitInfo(TIME, 2));
+        Row row = new Row(
+                STAMP,
+                ROW.state().withTransactions(new IntentAndDecisions(Optional.of(intent), RecentOperations.NONE)));
+        file.add(ROWS, "commit-info", row);
+        file.addResult("digest.commit-info", digest(KEY, row, 0));
+        file.verify();
+    }
+
     private static <T> SampleFormat<T> through(Function<T, Row> toRow, Function<Row, T> fromRow) {
         return new SampleFormat<>(toRow.andThen(ROWS.encode()), ROWS.decode().andThen(fromRow));
     }

@@ -148,7 +148,12 @@ public class RowSamples {
                 natural(),
                 optional(this::intentName),
                 optional(() -> state(stamp())),
-                listOf(2, this::intentName));
+                listOf(2, this::intentName),
+                commitInfo());
+    }
+
+    private CommitInfo commitInfo() {
+        return random.nextBoolean() ? CommitInfo.NONE : new CommitInfo(1L + natural(), natural());
     }
 
     private Intent.Name intentName() {
@@ -184,8 +189,9 @@ public class RowSamples {
                         query(key),
                         random.nextBoolean() ? natural() : TransactionStep.WriteIntent.ANY_SIZE),
                 () -> new TransactionStep.Inspect(query(key), random.nextBoolean()),
-                () -> new TransactionStep.Decide(stamp(), optional(this::decision), listOf(2, this::intentName)),
-                () -> new TransactionStep.Resolve(stamp(), random.nextBoolean()),
+                () -> new TransactionStep.Decide(
+                        stamp(), optional(this::decision), listOf(2, this::intentName), commitInfo()),
+                () -> new TransactionStep.Resolve(stamp(), random.nextBoolean(), commitInfo()),
                 Operation.Action.Get::new,
                 Operation.Action.Erase::new,
                 () -> Operation.Action.Get.WITH_HISTORY,

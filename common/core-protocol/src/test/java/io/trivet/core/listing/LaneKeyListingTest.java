@@ -33,7 +33,8 @@ final class LaneKeyListingTest {
                 "text/plain",
                 value.length(),
                 Optional.of(Bytes.utf8(value)),
-                KeyClock.NONE);
+                KeyClock.NONE,
+                0);
     }
 
     private static ListedKey item(String key, String value) {

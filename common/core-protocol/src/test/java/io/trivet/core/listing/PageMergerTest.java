@@ -30,7 +30,7 @@ final class PageMergerTest {
     private static ListedKey item(String key) {
         Optional<Bytes> value = Optional.of(Bytes.utf8("ten bytes."));
         return new ListedKey(
-                Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value, KeyClock.NONE);
+                Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value, KeyClock.NONE, 0);
     }
 
     private static KeyListing.Page page(Query query, LanePage... pages) {

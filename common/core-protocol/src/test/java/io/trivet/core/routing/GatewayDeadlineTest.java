@@ -57,7 +57,8 @@ class GatewayDeadlineTest {
                 new TransactionRequest(
                         List.of(), puts, 0, StoredLimit.NONE, 0, 100, Optional.empty(), RequestTimeline.NONE, ""));
         RowStamp intent = CREATED.etag();
-        fixture.last().answer(new Observed(0, Observed.NO_FAILURE, 0, Optional.empty(), intent, Optional.of(CREATED)));
+        fixture.last()
+                .answer(new Observed(0, Observed.NO_FAILURE, 0, Optional.empty(), intent, Optional.of(CREATED), 0));
 
         fixture.advance(100);
 

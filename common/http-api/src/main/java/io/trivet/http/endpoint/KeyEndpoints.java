@@ -180,7 +180,11 @@ public final class KeyEndpoints {
         JsonArray keys = new JsonArray();
         JsonArray folders = new JsonArray();
         JsonArray deleted = new JsonArray();
+        JsonObject historyBytes = new JsonObject();
         for (ListedKey item : items) {
+            if (item.historyBytes() > 0) {
+                historyBytes.put(item.key().text(), item.historyBytes());
+            }
             if (item.isFolder()) {
                 folders.add(item.key().text());
             } else if (item.isDeleted()) {
@@ -191,6 +195,9 @@ public final class KeyEndpoints {
         }
         JsonObject json = new JsonObject().put("keys", keys);
         next.ifPresent(token -> json.put("next", token));
+        if (!historyBytes.isEmpty()) {
+            json.put("history_bytes", historyBytes);
+        }
         if (!deleted.isEmpty()) {
             json.put("deleted", deleted);
         }

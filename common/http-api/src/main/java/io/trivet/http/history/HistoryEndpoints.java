@@ -98,7 +98,8 @@ public final class HistoryEndpoints {
     private Future<ListParameters.ResultPage> changedKeys(
             ApiRequest request, KeySpan span, long time, HistoryDeadline deadline) {
         ListParameters parameters = ListParameters.of(request.query(), LISTED_KEYS, LISTED_KEYS);
-        Predicate<ListedKey> changed = item -> item.writtenAt() > time;
+        // A version can have a later time than its row, if another leader's clock is ahead.
+        Predicate<ListedKey> changed = item -> item.writtenAt() + VersionList.MAX_SKEW_MILLIS > time;
         return service.list(request.caller(), span, parameters, deadline.millisLeft())
                 .map(page -> {
                     boolean large = page.items().stream()
@@ -119,7 +120,7 @@ public final class HistoryEndpoints {
         Future<Void> planned = FutureSequence.forEachInBatches(
                 keys,
                 key -> read(request, key, rule, deadline).map(history -> {
-                    KeyUndo.of(history, time).ifPresent(undo -> {
+                    KeyUndo.of(history, time, service.wallClock()).ifPresent(undo -> {
                         request.ticket().reserve((long) undo.undone().size() * ResultJson.BYTES_PER_OPERATION);
                         steps.put(key, HistoryJson.ofStep(key, undo, service.wallClock()));
                     });
@@ -127,6 +128,9 @@ public final class HistoryEndpoints {
                 }));
         return planned.map(all -> {
             JsonObject json = JsonObject.of("steps", new JsonArray(List.copyOf(steps.values())));
+            json.put(
+                    "skipped",
+                    steps.values().stream().filter(HistoryJson::isSkipped).count());
             // The check comes last, because versions may have aged during the reads.
             time.ifPresent(millis -> json.put("to", requireKept(millis, rule)));
             next.ifPresent(token -> json.put("next", token));
@@ -148,7 +152,7 @@ public final class HistoryEndpoints {
     private Future<VersionList> read(ApiRequest request, Bytes key, HistoryRule rule, HistoryDeadline deadline) {
         return service.readWithHistory(request.caller(), key, deadline.millisLeft())
                 .map(row -> row.map(Row::state).orElseGet(PurgeWatermark.NONE::absentKeyState))
-                .map(state -> VersionList.of(state, rule, service.wallClock()));
+                .map(state -> VersionList.of(state, rule, service.wallClock()).readable(service.wallClock()));
     }
 
     private long parseTime(String text) {

@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Encodes rules, histories and the steps of an undo. */
 final class HistoryJson {
@@ -27,10 +28,12 @@ final class HistoryJson {
 
     static JsonObject ofHistory(Bytes key, VersionList history, long now) {
         JsonArray versions = new JsonArray();
-        history.entries().stream()
-                .filter(entry -> entry.kind() != HistoryEntry.Kind.EARLIER
-                        || entry.state().isPresent())
-                .forEach(entry -> versions.add(0, ofVersion(entry)));
+        for (int i = history.entries().size() - 1; i >= 0; i--) {
+            HistoryEntry entry = history.entries().get(i);
+            if (entry.kind() != HistoryEntry.Kind.EARLIER || entry.state().isPresent()) {
+                versions.add(ofVersion(entry, history.isTouch(i)));
+            }
+        }
         long oldest = history.isTruncated() ? history.entries().get(0).time() : 0;
         long completeSince = Math.max(oldest, history.rule().earliest(now));
         return new JsonObject()
@@ -41,9 +44,9 @@ final class HistoryJson {
                 .put("versions", versions);
     }
 
-    private static JsonObject ofVersion(HistoryEntry entry) {
+    private static JsonObject ofVersion(HistoryEntry entry, boolean isTouch) {
         JsonObject json = withUser(entry)
-                .put("change", entry.kind().name().toLowerCase(Locale.ROOT))
+                .put("change", isTouch ? "touch" : entry.kind().name().toLowerCase(Locale.ROOT))
                 .put("time", ResultJson.instant(entry.time()))
                 .put("fencing_number", entry.state().fencingNumber());
         transactionOf(entry).ifPresent(transaction -> json.put("transaction", transaction));
@@ -70,6 +73,12 @@ final class HistoryJson {
         if (!verdict.reason.isEmpty()) {
             json.put("reason", verdict.reason);
         }
+        if (undo.timeUnclear()) {
+            json.put("time_unclear", true);
+        }
+        if (present.state().expiresAt() != KeyState.NEVER) {
+            json.put("expires_at", ResultJson.instant(present.state().expiresAt()));
+        }
         json.put("from", present.state().fencingNumber()).put("to", Operation.Action.Revert.TO_ABSENT);
         if (verdict == KeyUndo.Verdict.RESTORE || verdict == KeyUndo.Verdict.REVIVE) {
             HistoryEntry target = undo.target().orElseThrow();
@@ -79,6 +88,10 @@ final class HistoryJson {
             json.put("to", present.state().fencingNumber());
         }
         return present.size() > HistoryEntry.MAX_VALUE_BYTES ? json.put("loses_value", true) : json;
+    }
+
+    static boolean isSkipped(JsonObject step) {
+        return Set.of("skip", "unknown").contains(step.getString("action"));
     }
 
     private static JsonObject withUser(HistoryEntry entry) {

@@ -11,7 +11,7 @@ import { lineDifference } from "./line-difference.js";
 const TIMEOUT_MILLIS = 6000;
 // A burst of changes causes only one refresh.
 const DEBOUNCE_MILLIS = 250;
-const LABELS = { put: "Written", increment: "Incremented", delete: "Deleted", expire: "Expired", undo: "Undo", earlier: "Before the history" };
+const LABELS = { put: "Written", increment: "Incremented", touch: "Expiry shortened", delete: "Deleted", expire: "Expired", undo: "Undo", earlier: "Before the history" };
 
 /** Shows Restore buttons only if you pass `onRestore`. A click passes it a function that restores the version. */
 export function keyHistory(key, root, onRestore) {

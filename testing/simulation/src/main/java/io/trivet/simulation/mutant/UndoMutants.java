@@ -44,11 +44,11 @@ final class UndoMutants {
                             .insertAfter(
                                     "next = Optional.of(tentative.toRow(answered).state());",
                                     "batch.adopt(batch.state().withoutRecentOperations()"
-                                            + ".withHistory(next.get().history()));")),
+                                            + ".withHistory(next.get().history()), CommitInfo.NONE);")),
             Mutant.of(
                     "H4: an intent from before the rule is not recorded",
                     Scenario.INTENT_BEFORE_HISTORY_RULE,
-                    in("WriteBatchApplier").replace("history.afterCommit(state, next)", "next.history()")),
+                    in("HistoryRecorder").replace("afterCommit(before, next)", "next.history()")),
             Mutant.of(
                     "H5: a version ages from its own write",
                     Scenario.AGING_TOMBSTONE,
@@ -60,7 +60,18 @@ final class UndoMutants {
             revertIgnores("a later change", "present().state().fencingNumber() != revert.from() ||"),
             revertIgnores("a present lock", "|| present().isLock()"),
             revertIgnores("an earlier lock", "&& !entry.isLock()"),
-            revertIgnores("the expiry", "&& !state.isExpired(wallClockMillis)"));
+            revertIgnores("the expiry", "&& !state.isExpired(wallClockMillis)"),
+            Mutant.of(
+                    "H8: a key keeps the time of its intent",
+                    in("IntentResolver").replace("other.stamp(), true, info", "other.stamp(), true")),
+            Mutant.of(
+                    "H8: a transaction takes the time of its anchor",
+                    in("TransactionAttempt")
+                            .replace(
+                                    "new CommitInfo(time,", "new CommitInfo(seen.get(claimed.get(0)).proposedTime(),")),
+            Mutant.of(
+                    "H9: a write ignores the time of the previous version",
+                    in("VersionList").replace("timeInOrder(next.time())", "next.time()")));
 
     private UndoMutants() {}
 

@@ -82,7 +82,7 @@ final class UndoScenarios {
     Optional<String> forbiddenReverts() {
         install(1, RULE);
         run(new Action.Put(Bytes.utf8("2"), "", 1_000));
-        run(put("3", "application/octet-stream;consul-session=1"));
+        run(put("3", "application/octet-stream;consul-session=" + new UUID(0, 1)));
         run(new Action.Revert(3, 1));
         run(put("4", ""));
         cluster.run(1_000);

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +39,8 @@ public final class VersionCheck {
 
     private final Map<Integer, Call> calls = new HashMap<>();
     private final Map<Bytes, TreeMap<Long, Write>> writesByFencingNumber = new HashMap<>();
+    private final Map<String, Long> timesByUser = new HashMap<>();
+    private final Set<String> touchingUsers = new HashSet<>();
     private Optional<HistoryRule> enforced = Optional.empty();
     private boolean exhaustedDisks;
 
@@ -55,6 +59,9 @@ public final class VersionCheck {
     /** Returns the user for the call, which no other call has. */
     String begin(int number, List<TransactionRequest.Item> items) {
         calls.put(number, new Call("user" + number, items, isEnforced()));
+        if (items.stream().anyMatch(item -> item.action() instanceof Action.Touch)) {
+            touchingUsers.add(calls.get(number).user);
+        }
         return calls.get(number).user;
     }
 
@@ -70,15 +77,43 @@ public final class VersionCheck {
         List<HistoryEntry> entries = VersionList.of(row.state(), SHOW_ALL, 0).entries();
         return compare(key, entries, writes)
                 .or(() -> checkLength(entries, writes))
+                .or(() -> checkTimes(entries))
                 .map(problem -> "the history of " + key + " " + row + " " + problem + ": " + entries);
     }
 
+    /** Every moment has whole transactions if each call has one time, and if no key's times fall (H8, H9). */
+    private Optional<String> checkTimes(List<HistoryEntry> entries) {
+        long previous = 0;
+        for (HistoryEntry entry : entries) {
+            String user = entry.author().user();
+            if (entry.time() < previous) {
+                return Optional.of("goes back in time at " + entry);
+            } else if (!user.isEmpty() && timesByUser.computeIfAbsent(user, first -> entry.time()) != entry.time()) {
+                return Optional.of("should have the time " + timesByUser.get(user) + " for " + user);
+            }
+            previous = entry.kind() == HistoryEntry.Kind.EARLIER ? 0 : entry.time();
+        }
+        return Optional.empty();
+    }
+
+    private boolean isTouch(HistoryEntry entry) {
+        return touchingUsers.contains(entry.author().user());
+    }
+
     /** Goes back from the newest version, and removes the writes that it has found. */
-    private static Optional<String> compare(Bytes key, List<HistoryEntry> entries, Deque<Write> writes) {
+    private Optional<String> compare(Bytes key, List<HistoryEntry> entries, Deque<Write> writes) {
         for (int i = entries.size() - 1; i >= 0 && entries.get(i).kind() != HistoryEntry.Kind.EARLIER; i--) {
             HistoryEntry entry = entries.get(i);
             boolean replaces = true;
-            if (entry.kind() != HistoryEntry.Kind.EXPIRE) {
+            if (isTouch(entry)) {
+                if (i > 0
+                        && !entries.get(i - 1)
+                                .state()
+                                .content()
+                                .equals(entry.state().content())) {
+                    return Optional.of("has a touch with another value at " + i);
+                }
+            } else if (entry.kind() != HistoryEntry.Kind.EXPIRE) {
                 Write write = writes.pollLast();
                 if (write == null || !matches(key, entry, write)) {
                     return Optional.of("should have " + write + " at " + i);
@@ -116,10 +151,12 @@ public final class VersionCheck {
         boolean startsAtFirstChange = entries.get(0).kind() == HistoryEntry.Kind.EARLIER;
         return enforced.filter(rule -> rule.ageMillis() == ENDLESS_MILLIS).flatMap(rule -> {
             if (!startsAtFirstChange) {
-                // Exhausted disks still take deletes, expiries and earlier intents, but these keep no earlier version.
+                // Exhausted disks still take deletes, touches, expiries and earlier intents, which keep no version.
                 HistoryEntry oldest = entries.get(0);
                 boolean mayBeShort = exhaustedDisks
-                        && (!oldest.state().isPresent() || oldest.author().equals(Author.UNKNOWN));
+                        && (!oldest.state().isPresent()
+                                || isTouch(oldest)
+                                || oldest.author().equals(Author.UNKNOWN));
                 int surplus = entries.size() - 1 - rule.versions();
                 return Optional.of("has a wrong length").filter(text -> surplus > 0 || surplus < 0 && !mayBeShort);
             }

@@ -1,6 +1,7 @@
 package io.trivet.core.consensus.apply;
 
 import io.trivet.core.data.Author;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
@@ -20,9 +21,9 @@ import java.util.function.UnaryOperator;
 record HistoryRecorder(Optional<HistoryRule> rule, DiskLevel disks, long wallClockMillis) {
     static final HistoryRecorder NONE = new HistoryRecorder(Optional.empty(), DiskLevel.OK, 0);
 
-    /** A touch adds no version, and neither does the change of a lock that stays in use. */
+    /** A renewal adds no version, and neither does the change of a lock that stays in use. */
     StoredHistory afterOperation(KeyState before, KeyState after, Operation operation, Action action) {
-        boolean renews = action instanceof Action.Touch
+        boolean renews = action instanceof Action.Touch && after.expiresAt() >= before.expiresAt()
                 || action instanceof Action.OnLock && before.isPresent() == after.isPresent();
         if (renews && rule.isPresent() || after.fencingNumber() == before.fencingNumber()) {
             return before.history();
@@ -54,8 +55,25 @@ record HistoryRecorder(Optional<HistoryRule> rule, DiskLevel disks, long wallClo
                 versions -> versions.append(HistoryEntry.withoutAuthor(Kind.EXPIRE, after.withWrittenAt(time))));
     }
 
+    long proposeTime(KeyState state) {
+        return versionsOf(state)
+                .map(versions -> versions.timeInOrder(wallClockMillis))
+                .orElse(CommitInfo.NO_TIME);
+    }
+
+    /** Returns an intent's next state with its final history. */
+    KeyState commit(KeyState before, KeyState next, CommitInfo info) {
+        StoredHistory history = afterCommit(before, next);
+        if (!info.isPresent() || history.isEmpty() || history.equals(before.history())) {
+            return next.withHistory(history);
+        }
+        // An undo finds changed keys by the row's time. Snapshots need that time not to be ahead of this clock (N5).
+        return next.withHistory(VersionList.committed(history, info))
+                .withWrittenAt(Math.min(info.time(), wallClockMillis));
+    }
+
     /** An intent from before the rule has not recorded its write (H4). */
-    StoredHistory afterCommit(KeyState before, KeyState next) {
+    private StoredHistory afterCommit(KeyState before, KeyState next) {
         return next.history().isEmpty() && next.fencingNumber() != before.fencingNumber()
                 ? change(before, versions -> versions.append(HistoryEntry.withoutAuthor(putOrDelete(next), next)))
                 : next.history();

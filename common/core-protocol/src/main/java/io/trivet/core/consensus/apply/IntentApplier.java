@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.StepReply.Ended;
 import io.trivet.core.consensus.protocol.StepReply.Fate;
 import io.trivet.core.consensus.protocol.StepReply.Observed;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
@@ -36,13 +37,21 @@ public final class IntentApplier {
     private final WriteBatchApplier batch;
     private final OperationId newestPurgedId;
     private final Predicate<RecentOperations.Entry> answered;
+    private final boolean proposesTimes;
 
-    /** @param answered tells which decisions a full row should drop first */
+    /**
+     * @param answered tells which decisions a full row should drop first
+     * @param proposesTimes whether all nodes understand a {@link CommitInfo}. Without a proposal, no node sends one.
+     */
     public IntentApplier(
-            WriteBatchApplier batch, OperationId newestPurgedId, Predicate<RecentOperations.Entry> answered) {
+            WriteBatchApplier batch,
+            OperationId newestPurgedId,
+            Predicate<RecentOperations.Entry> answered,
+            boolean proposesTimes) {
         this.batch = batch;
         this.newestPurgedId = newestPurgedId;
         this.answered = answered;
+        this.proposesTimes = proposesTimes;
     }
 
     /** An intent blocks everything (T1), except the steps that end it and a repetition of its own request. */
@@ -69,13 +78,13 @@ public final class IntentApplier {
         }
         if (step instanceof Resolve resolve) {
             Optional<Intent> named = intentNamed(resolve.intent());
-            named.ifPresent(intent -> remove(intent, resolve.apply()));
+            named.ifPresent(intent -> remove(intent, resolve.apply(), resolve.info()));
             return new Ended(named.isPresent() ? Fate.REMOVED : Fate.GONE, Optional.empty());
         }
         Optional<WriteReply> remembered = batch.findRecorded(operation.id())
                 .filter(entry -> entry.fingerprint() == operation.fingerprint())
                 .map(RecentOperations.Entry::reply);
-        return observe(((Inspect) step).query(), RowStamp.NONE, remembered);
+        return observe(((Inspect) step).query(), RowStamp.NONE, remembered, CommitInfo.NO_TIME);
     }
 
     private OperationOutcome writeIntent(Operation operation, WriteIntent claim) {
@@ -86,7 +95,8 @@ public final class IntentApplier {
             Intent intent = batch.state().intent().orElseThrow();
             Optional<WriteReply> reply =
                     intent.next().map(next -> next.recent().operations().get(0).reply());
-            return observe(claim.query(), intent.stamp(), reply);
+            long time = proposesTimes && reply.isPresent() ? batch.proposeTime() : CommitInfo.NO_TIME;
+            return observe(claim.query(), intent.stamp(), reply, time);
         });
     }
 
@@ -126,7 +136,8 @@ public final class IntentApplier {
                 claim.patienceMillis(),
                 claim.anchor(),
                 next,
-                List.of())));
+                List.of(),
+                CommitInfo.NONE)));
         return Optional.empty();
     }
 
@@ -135,9 +146,9 @@ public final class IntentApplier {
         open.ifPresent(intent -> {
             decide.decision().ifPresent(decision -> remember(operation, new StoredDecision(intent.stamp(), decision)));
             if (decide.isCommit() && !decide.others().isEmpty()) {
-                setIntent(Optional.of(intent.committedWith(decide.others())));
+                setIntent(Optional.of(intent.committedWith(decide.others(), decide.info())));
             } else {
-                remove(intent, decide.isCommit());
+                remove(intent, decide.isCommit(), decide.info());
             }
         });
         RecentOperations decisions = knownDecisions();
@@ -162,8 +173,8 @@ public final class IntentApplier {
         batch.setTransactions(new IntentAndDecisions(before.intent(), ids.appendTo(before.decisions(), answered)));
     }
 
-    private void remove(Intent intent, boolean apply) {
-        intent.next().filter(next -> apply).ifPresent(batch::adopt);
+    private void remove(Intent intent, boolean apply, CommitInfo info) {
+        intent.next().filter(next -> apply).ifPresent(next -> batch.adopt(next, info));
         setIntent(Optional.empty());
     }
 
@@ -172,7 +183,7 @@ public final class IntentApplier {
                 new IntentAndDecisions(intent, batch.state().transactions().decisions()));
     }
 
-    private Observed observe(Query query, RowStamp intent, Optional<WriteReply> reply) {
+    private Observed observe(Query query, RowStamp intent, Optional<WriteReply> reply, long proposedTime) {
         KeyState state = batch.state();
         Map<UUID, Long> grants = grants(query);
         int failed = IntStream.range(0, query.conditions().size())
@@ -183,7 +194,7 @@ public final class IntentApplier {
         Optional<Row> row = OperationOutcome.Found.of(state.etag(), state.withHistory(StoredHistory.NONE))
                 .row()
                 .filter(any -> state.isPresent() && size <= query.maxValueBytes());
-        return new Observed(state.fencingNumber(), failed, size, row, intent, reply);
+        return new Observed(state.fencingNumber(), failed, size, row, intent, reply, proposedTime);
     }
 
     /** Returns the fencing number of each holder. A query may have many conditions on one large lock. */

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
@@ -347,6 +348,10 @@ public final class WriteBatchApplier {
         return wallClockMillis;
     }
 
+    long proposeTime() {
+        return history.proposeTime(state);
+    }
+
     IdempotencyCheck newIdempotencyCheck() {
         return new IdempotencyCheck(settings, wallClockMillis);
     }
@@ -373,11 +378,11 @@ public final class WriteBatchApplier {
     }
 
     /** Takes over the result of a {@link #tentative} batch. */
-    void adopt(KeyState next) {
+    void adopt(KeyState next, CommitInfo info) {
         next.recent().operations().forEach(idempotency::record);
-        state = next.withRecentOperations(state.recent())
-                .withTransactions(state.transactions())
-                .withHistory(history.afterCommit(state, next));
+        state = history.commit(state, next, info)
+                .withRecentOperations(state.recent())
+                .withTransactions(state.transactions());
     }
 
     public boolean hasChanges() {

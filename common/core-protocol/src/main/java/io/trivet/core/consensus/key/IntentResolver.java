@@ -7,6 +7,7 @@ import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.protocol.StepReply.Ended;
 import io.trivet.core.consensus.protocol.StepReply.Fate;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.TransactionStep;
@@ -132,10 +133,11 @@ public final class IntentResolver {
 
         /** The anchor comes last. Without the anchor's intent, the other keys would drop theirs (T6). */
         private Future<Void> applyEverywhere() {
+            CommitInfo info = intent.commitInfo();
             List<Future<StepReply>> others = intent.committed().stream()
-                    .map(other -> leadership.env().steps().send(other.key(), new Resolve(other.stamp(), true)))
+                    .map(other -> leadership.env().steps().send(other.key(), new Resolve(other.stamp(), true, info)))
                     .toList();
-            return Future.join(others).compose(applied -> runHere(new Resolve(intent.stamp(), true)));
+            return Future.join(others).compose(applied -> runHere(new Resolve(intent.stamp(), true, info)));
         }
 
         /** Only the anchor knows whether it is too late for an abort (T5). If so, its leader applies this intent. */

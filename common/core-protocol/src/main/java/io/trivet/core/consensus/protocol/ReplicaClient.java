@@ -33,4 +33,9 @@ public interface ReplicaClient {
     default WorkerHealth health() {
         return WorkerHealth.ALL_HEALTHY;
     }
+
+    /** Whether all nodes understand the formats of release 1.3. */
+    default boolean hasFourthVersion() {
+        return true;
+    }
 }

@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.protocol;
 
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.StoredDecision;
@@ -19,6 +20,7 @@ public sealed interface StepReply extends OperationOutcome {
      * @param row present if the key exists and the query accepts a value of this size
      * @param intent the stamp of the transaction's intent, or {@link RowStamp#NONE} if the step was an inspection
      * @param reply the result of the intent's write. For an inspection, it is the result that the key remembers.
+     * @param proposedTime a time for that write which fits the key's history, or {@link CommitInfo#NO_TIME}
      */
     record Observed(
             long fencingNumber,
@@ -26,7 +28,8 @@ public sealed interface StepReply extends OperationOutcome {
             int size,
             Optional<Row> row,
             RowStamp intent,
-            Optional<WriteReply> reply)
+            Optional<WriteReply> reply,
+            long proposedTime)
             implements StepReply {
         public static final int NO_FAILURE = -1;
     }

@@ -51,7 +51,12 @@ class HistoryRecorderTest {
         apply(put("1"));
         assertEquals(StoredHistory.NONE, row.state().history());
         keeps = true;
-        apply(new Action.Increment(1), new Action.Delete(), new Action.Delete(), put("x"), new Action.Touch(5));
+        apply(
+                new Action.Increment(1),
+                new Action.Delete(),
+                new Action.Delete(),
+                new Action.Put(Bytes.utf8("x"), "", 5),
+                new Action.Touch(6));
         now += 100;
         apply();
 
@@ -70,7 +75,7 @@ class HistoryRecorderTest {
         assertEquals("PUT =2, PUT =3, PUT =4, PUT =5, PUT =6", describe());
         assertEquals(
                 Verdict.TRUNCATED,
-                KeyUndo.of(history(), Optional.of(start)).orElseThrow().verdict(now));
+                KeyUndo.of(history(), Optional.of(start), now).orElseThrow().verdict(now));
 
         Action largest = put("x".repeat(HistoryEntry.MAX_VALUE_BYTES));
         apply(largest, largest, largest, put("7"));
@@ -112,7 +117,7 @@ class HistoryRecorderTest {
         assertEquals(Verdict.DELETE, verdictOnLastChange());
         assertEquals(
                 Verdict.UNCHANGED,
-                KeyUndo.of(history(), Optional.of(first.writtenAt()))
+                KeyUndo.of(history(), Optional.of(first.writtenAt()), now)
                         .orElseThrow()
                         .verdict(now));
     }
@@ -155,7 +160,7 @@ class HistoryRecorderTest {
 
         assertEquals(
                 Verdict.UNCHANGED,
-                KeyUndo.of(history(), Optional.of(good)).orElseThrow().verdict(now));
+                KeyUndo.of(history(), Optional.of(good), now).orElseThrow().verdict(now));
     }
 
     @Test
@@ -176,6 +181,95 @@ class HistoryRecorderTest {
         assertEquals(now - AGE, longer.earliest(now));
         assertEquals(now - AGE, longer.enforcedAt(now).earliest(now + AGE));
         assertEquals(now, HistoryRules.NONE.with(Bytes.EMPTY, 4, AGE).get(0).earliest(now));
+    }
+
+    @Test
+    void aTouchThatShortensTheLifeOfAKeyCanBeUndone() {
+        apply(put("1"));
+        long good = now;
+        apply(new Action.Touch(1));
+        apply();
+
+        assertEquals(Verdict.REVIVE, undoTo(good).verdict(now));
+        assertEquals(
+                List.of(2), Stream.of(0, 1, 2, 3).filter(history()::isTouch).toList());
+        apply(new Action.Revert(3, 1));
+        assertTrue(row.state().isPresent());
+        assertEquals(KeyState.NEVER, row.state().expiresAt());
+    }
+
+    @Test
+    void aSlowerClockKeepsTheOrderOfVersions() {
+        apply(put("1"));
+        long first = now;
+        now -= 2_000;
+        apply(put("2"));
+
+        assertEquals(first, history().present().time());
+    }
+
+    @Test
+    void aWrongTimeEndsWithTheCorrectionAndMakesAnUndoAcrossItUnclear() {
+        apply(put("1"));
+        long beforeJump = now;
+        now += AGE / 2;
+        apply(put("2"));
+        now -= AGE / 2;
+        assertTrue(undoTo(beforeJump).timeUnclear());
+        apply(put("3"));
+        long corrected = now;
+        assertEquals(corrected, history().present().time());
+        apply(put("4"));
+
+        assertTrue(undoTo(beforeJump).timeUnclear());
+        assertFalse(undoTo(corrected).timeUnclear());
+        now += AGE / 2;
+        assertTrue(undoTo(corrected).timeUnclear(), "the wrong time now looks like a right one");
+    }
+
+    @Test
+    void aChangeIsUnknownIfAWrongClockHasAgedItsVersions() {
+        apply(put("1"));
+        long good = now;
+        now += AGE / 2;
+        apply(put("2"));
+        now += 10 * AGE;
+        apply();
+        now -= 10 * AGE;
+
+        assertEquals(Verdict.TRUNCATED, undoTo(good).verdict(now));
+    }
+
+    @Test
+    void onlyTheMediaTypeOfAHeldKeyMakesALock() {
+        apply(put("1"), new Action.Put(Bytes.EMPTY, "text/plain;consul-session=x", Action.NO_TTL));
+
+        assertEquals(Verdict.RESTORE, verdictOnLastChange());
+    }
+
+    @Test
+    void aKeyThatWasHeldInBetweenIsALock() {
+        apply(put("free"));
+        long good = now;
+        String held = "application/octet-stream;consul-flags=7;consul-session=" + LEASE + ";consul-lock=2";
+        apply(new Action.Put(Bytes.EMPTY, held, Action.NO_TTL), put("free again"));
+
+        assertEquals(Verdict.LOCK, undoTo(good).verdict(now));
+    }
+
+    @Test
+    void anUndoOfLargeValuesCanBeRepeated() {
+        apply(put("a".repeat(32_700)));
+        long good = now;
+        apply(put("b".repeat(32_700)), new Action.Revert(2, 1));
+
+        assertEquals(Verdict.UNCHANGED, undoTo(good).verdict(now));
+        apply(new Action.Revert(3, 2), new Action.Revert(4, 3));
+        assertEquals(3, history().entries().size());
+    }
+
+    private KeyUndo undoTo(long time) {
+        return KeyUndo.of(history(), Optional.of(time), now).orElseThrow();
     }
 
     private void assertDeclined(Action action) {
@@ -216,7 +310,7 @@ class HistoryRecorderTest {
     }
 
     private Verdict verdictOnLastChange() {
-        return KeyUndo.of(history(), Optional.empty()).orElseThrow().verdict(now);
+        return KeyUndo.of(history(), Optional.empty(), now).orElseThrow().verdict(now);
     }
 
     private String describe() {

@@ -13,8 +13,10 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.protocol.StepReply.Observed;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Decision;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.RowStamp;
@@ -22,6 +24,8 @@ import io.trivet.core.data.TransactionStep.Decide;
 import io.trivet.core.data.TransactionStep.Inspect;
 import io.trivet.core.data.TransactionStep.Query;
 import io.trivet.core.data.TransactionStep.WriteIntent;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.HistoryRules;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +68,27 @@ class IntentTest {
     private boolean isHeldBy(UUID lease) {
         Query query = new Query(List.of(new Condition.Held(KEY, lease)), Query.NO_VALUE);
         return ((Observed) send(new Inspect(query, false)).result()).failedCondition() == Observed.NO_FAILURE;
+    }
+
+    @Test
+    void aCommitHasATimeOnlyAfterTheFinalization() {
+        send(put("1"));
+        leader().cache().raiseWatermark(new HistoryRules(1, List.of(HistoryRule.DEFAULT))::installIn);
+        cluster.scheduler.advance(1);
+        Observed other = (Observed) claim("other", put("2"));
+        cluster.finalized = false;
+        Observed anchor = (Observed) claim("k", put("2"));
+        assertTrue(other.proposedTime() > CommitInfo.NO_TIME);
+        assertEquals(CommitInfo.NO_TIME, anchor.proposedTime());
+
+        List<Intent.Name> others = List.of(new Intent.Name(Bytes.utf8("other"), other.intent()));
+        CommitInfo info = new CommitInfo(other.proposedTime(), 2);
+        Future<OperationOutcome> commit =
+                send(new Decide(anchor.intent(), Optional.of(Decision.COMMITTED), others, info));
+        assertFalse(commit.isComplete());
+        cluster.finalized = true;
+        cluster.scheduler.advance(PATIENCE_MILLIS);
+        assertEquals(StepReply.Fate.COMMITTING, ((StepReply.Ended) commit.result()).fate());
     }
 
     private Leader leader() {

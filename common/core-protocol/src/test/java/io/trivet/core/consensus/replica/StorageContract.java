@@ -18,6 +18,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeySpan;
@@ -94,8 +95,8 @@ public abstract class StorageContract {
     void aRowWithAnIntentIsDueAtOnceAndStillListed() {
         Row.Entry plain = entry("a", 1, 1, "old");
         KeyState next = entry("a", 1, 2, "new").row().state();
-        Intent intent =
-                new Intent(next.etag(), TestRows.SOME_ID, 7, 200, Optional.empty(), Optional.of(next), List.of());
+        Intent intent = new Intent(
+                next.etag(), TestRows.SOME_ID, 7, 200, Optional.empty(), Optional.of(next), List.of(), CommitInfo.NONE);
         Row claimed = new Row(
                 next.etag(),
                 plain.row()

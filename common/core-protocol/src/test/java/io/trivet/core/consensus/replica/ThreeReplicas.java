@@ -4,6 +4,7 @@ import io.trivet.core.consensus.leader.LaneResources;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -34,6 +35,7 @@ final class ThreeReplicas {
 
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
+    boolean finalized = true;
 
     void open(int preferredLeader) {
         openWithoutMap();
@@ -65,8 +67,18 @@ final class ThreeReplicas {
     }
 
     private ReplicaEnvironment environment(int self) {
-        return ConsensusFixtures.environment(
-                self, (worker, request) -> send(self, worker, request), scheduler, ConsensusSettings.DEFAULT);
+        ReplicaClient client = new ReplicaClient() {
+            @Override
+            public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+                return ThreeReplicas.this.send(self, worker, request);
+            }
+
+            @Override
+            public boolean hasFourthVersion() {
+                return finalized;
+            }
+        };
+        return ConsensusFixtures.environment(self, client, scheduler, ConsensusSettings.DEFAULT);
     }
 
     private Future<ReplicaResponse> send(int self, int worker, ReplicaRequest request) {
