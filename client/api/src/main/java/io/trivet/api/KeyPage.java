@@ -1,6 +1,7 @@
 package io.trivet.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,8 +10,15 @@ import java.util.Optional;
  * @param entries the keys in byte order, or in reverse if you asked for that
  * @param next the argument of {@link ListOptions#setAfter} for the next page; empty on the last page
  * @param folders their names include the prefix and the {@link ListOptions#setDelimiter delimiter}
+ * @param historyBytes the size of each key's history, also for deleted keys; see {@link ListOptions#setHistoryBytes}
  */
-public record KeyPage(List<KeyValue> entries, Optional<String> next, List<String> folders) {
+public record KeyPage(
+        List<KeyValue> entries, Optional<String> next, List<String> folders, Map<String, Integer> historyBytes) {
+    /** Creates a page without the sizes of histories. */
+    public KeyPage(List<KeyValue> entries, Optional<String> next, List<String> folders) {
+        this(entries, next, folders, Map.of());
+    }
+
     /** Creates a page without folders. */
     public KeyPage(List<KeyValue> entries, Optional<String> next) {
         this(entries, next, List.of());

@@ -14,6 +14,7 @@ public final class ListOptions {
     private boolean reverse;
     private @Nullable String delimiter;
     private boolean snapshot;
+    private boolean historyBytes;
     private @Nullable Duration timeout;
 
     /** Creates the default options. */
@@ -30,6 +31,7 @@ public final class ListOptions {
         reverse = other.reverse;
         delimiter = other.delimiter;
         snapshot = other.snapshot;
+        historyBytes = other.historyBytes;
         timeout = other.timeout;
     }
 
@@ -74,6 +76,17 @@ public final class ListOptions {
     /** Lists only the keys that linked sites wrote concurrently. A page may then be empty, although more follow. */
     public ListOptions setOnlyConflicts(boolean onlyConflicts) {
         this.onlyConflicts = onlyConflicts;
+        return this;
+    }
+
+    /** Returns whether the page includes the sizes of histories. */
+    public boolean isHistoryBytes() {
+        return historyBytes;
+    }
+
+    /** Fills {@link KeyPage#historyBytes()}. Deleted keys with a history then count towards the limit. */
+    public ListOptions setHistoryBytes(boolean historyBytes) {
+        this.historyBytes = historyBytes;
         return this;
     }
 

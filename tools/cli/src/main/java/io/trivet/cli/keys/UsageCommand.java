@@ -1,6 +1,6 @@
 package io.trivet.cli.keys;
 
-import io.trivet.api.KeyValue;
+import io.trivet.api.KeyPage;
 import io.trivet.api.ListOptions;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
@@ -8,6 +8,8 @@ import io.trivet.cli.terminal.MoveProgressBar;
 import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -21,6 +23,7 @@ import picocli.CommandLine.Parameters;
         footer = {"  trivet usage", "  trivet usage logs/", "  trivet usage --delimiter :"})
 public final class UsageCommand extends ClientCommand {
     private static final int ROWS = 100;
+    private static final int PAGE_KEYS = 1_000;
 
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "The start of the keys. Default: all keys.")
     private String prefix = "";
@@ -34,39 +37,55 @@ public final class UsageCommand extends ClientCommand {
     private Usage total = new Usage("(total)", 0, 0);
 
     private record Usage(String name, long keys, long bytes) {
-        Usage plusKey(long keyBytes) {
-            return new Usage(name, keys + 1, bytes + keyBytes);
+        Usage plus(Usage other) {
+            return new Usage(name, keys + other.keys, bytes + other.bytes);
         }
     }
 
     @Override
     protected int run() {
         int keysPerUpdate = streams.errorIsTerminal() ? 1_000 : 100_000;
-        ListOptions list = new ListOptions().setValues(false);
+        ListOptions list =
+                new ListOptions().setValues(false).setHistoryBytes(true).setLimit(PAGE_KEYS);
         try (MoveProgressBar progress = new MoveProgressBar("", streams.errorWriter(), streams.errorIsTerminal())) {
-            ListKeysCommand.forEachKey(client, prefix, list, Long.MAX_VALUE, none -> {}, entry -> {
-                add(entry);
-                if (total.keys % keysPerUpdate == 0) {
+            do {
+                KeyPage page = client.list(prefix, list).await();
+                long updates = total.keys / keysPerUpdate;
+                keysOf(page).forEach(this::add);
+                if (total.keys / keysPerUpdate > updates) {
                     progress.show("Counted " + total.keys + " keys with " + PrintableText.size(total.bytes) + ".");
                 }
-            });
+                list.setAfter(page.next().orElse(null));
+            } while (list.getAfter() != null);
         }
         print();
         return 0;
     }
 
-    private void add(KeyValue entry) {
-        int end = entry.key().indexOf(delimiter, prefix.length());
-        String name = end < 0 ? entry.key() : entry.key().substring(0, end + delimiter.length());
-        long bytes = entry.key().getBytes(StandardCharsets.UTF_8).length + entry.size();
+    /** Returns the values and the histories in the order of the list. */
+    private static List<Usage> keysOf(KeyPage page) {
+        List<Usage> keys = new ArrayList<>();
+        page.entries().forEach(entry -> keys.add(new Usage(entry.key(), 1, utf8(entry.key()).length + entry.size())));
+        page.historyBytes().forEach((key, bytes) -> keys.add(new Usage(key, 0, bytes)));
+        keys.sort(Comparator.comparing(key -> utf8(key.name), Arrays::compareUnsigned));
+        return keys;
+    }
+
+    private static byte[] utf8(String key) {
+        return key.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void add(Usage key) {
+        int end = key.name.indexOf(delimiter, prefix.length());
+        String name = end < 0 ? key.name : key.name.substring(0, end + delimiter.length());
         Usage before = name.equals(folder.name) ? folder : new Usage(name, 0, 0);
-        folder = before.plusKey(bytes);
+        folder = before.plus(key);
         largest.remove(before);
         largest.add(folder);
         if (largest.size() > ROWS) {
             largest.pollLast();
         }
-        total = total.plusKey(bytes);
+        total = total.plus(key);
     }
 
     private void print() {

@@ -20,9 +20,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Translates operations on keys into requests of the HTTP API, and their responses into results. */
 public final class KeyRequests {
@@ -177,6 +179,7 @@ public final class KeyRequests {
                 .with("after", options.getAfter())
                 .with("limit", options.isSnapshot() ? null : Integer.toString(options.getLimit()))
                 .with("values", Boolean.toString(options.isValues()))
+                .with("deleted", options.isHistoryBytes() ? "true" : null)
                 .with("conflicts", options.isOnlyConflicts() ? "true" : null);
         return new NodeRequest<>(HttpMethod.GET, uri, Kind.SLOW, response -> {
             JsonObject page = response.json();
@@ -186,7 +189,9 @@ public final class KeyRequests {
             List<String> folders = page.getJsonArray("folders", JsonArray.of()).stream()
                     .map(String.class::cast)
                     .toList();
-            return new KeyPage(entries, Optional.ofNullable(page.getString("next")), folders);
+            Map<String, Integer> historyBytes = page.getJsonObject("history_bytes", JsonObject.of()).stream()
+                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, size -> (Integer) size.getValue()));
+            return new KeyPage(entries, Optional.ofNullable(page.getString("next")), folders, historyBytes);
         });
     }
 
