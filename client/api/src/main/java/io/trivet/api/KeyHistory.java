@@ -10,7 +10,7 @@ public record KeyHistory(Instant completeSince, boolean truncated, List<Version>
     /**
      * The state of the key after one change.
      *
-     * @param change put, increment, delete, expire or undo; "earlier" is the value from before the history began
+     * @param change put, increment, touch, delete, expire or undo; "earlier" is the value from before the history began
      * @param entry empty if the key was absent; for a lock or above 32 KiB, {@link KeyValue#hasValue()} is false
      */
     public record Version(String change, Instant time, Optional<String> user, Optional<KeyValue> entry) {}

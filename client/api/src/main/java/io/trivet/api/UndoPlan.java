@@ -9,9 +9,16 @@ import java.util.Optional;
  *
  * @param to the time to which the keys return; empty for the previous version of a key
  * @param atomic whether the undo runs as one transaction
- * @param warnings sentences about transactions that are undone in part, and about values that are lost for good
+ * @param warnings sentences about values that are lost for good, about keys that may have an owner, and about the
+ *     reasons for {@code needsForce}
+ * @param needsForce whether the undo covers only a part of a transaction, or crosses a jump of the clocks
  */
-public record UndoPlan(Optional<Instant> to, List<Step> steps, boolean atomic, List<String> warnings) {
+public record UndoPlan(
+        Optional<Instant> to, List<Step> steps, boolean atomic, List<String> warnings, boolean needsForce) {
+    /** Creates a plan that needs no force. */
+    public UndoPlan(Optional<Instant> to, List<Step> steps, boolean atomic, List<String> warnings) {
+        this(to, steps, atomic, warnings, false);
+    }
 
     /**
      * The plan for one key, with the time and the user of the key's newest change.
@@ -41,13 +48,23 @@ public record UndoPlan(Optional<Instant> to, List<Step> steps, boolean atomic, L
         return steps.stream().filter(step -> step.action.equals("unknown")).toList();
     }
 
+    /** Returns the keys that have changed, but that the undo leaves as they are. */
+    public List<String> skipped() {
+        return steps.stream().filter(step -> !step.isWrite()).map(Step::key).toList();
+    }
+
+    /** Returns a plan that runs even if its result may be a state that never existed. */
+    public UndoPlan forced() {
+        return new UndoPlan(to, steps, atomic, warnings);
+    }
+
     /** Returns a plan with only the writes, which leaves the unknown keys as they are. */
     public UndoPlan onlyWrites() {
-        return new UndoPlan(to, steps.stream().filter(Step::isWrite).toList(), atomic, warnings);
+        return new UndoPlan(to, steps.stream().filter(Step::isWrite).toList(), atomic, warnings, needsForce);
     }
 
     /** Returns a plan that is not atomic. Use it after an undo has failed with the type {@code content-too-large}. */
     public UndoPlan inBatches() {
-        return new UndoPlan(to, steps, false, warnings);
+        return new UndoPlan(to, steps, false, warnings, needsForce);
     }
 }

@@ -261,7 +261,7 @@ public final class Trivet implements AutoCloseable {
         return calls.planUndo(key, isPrefix, to).await();
     }
 
-    /** Applies a plan. A key that has changed since fails an atomic plan. Other plans skip and return such keys. */
+    /** Applies a plan, and returns the keys that are not undone. A key that has changed since fails an atomic plan. */
     public List<String> undo(UndoPlan plan) {
         return calls.undo(plan).await();
     }

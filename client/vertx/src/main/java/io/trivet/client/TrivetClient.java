@@ -208,6 +208,7 @@ public interface TrivetClient {
     /**
      * Applies a plan, but never overwrites a key that has changed since. Such a key fails an atomic plan as a whole.
      * Any other plan skips and returns such keys, and reports the number of finished keys after each batch.
+     * The result also has the plan's {@link UndoPlan#skipped} keys, so it is empty only if all keys are back.
      */
     Future<List<String>> undo(UndoPlan plan, IntConsumer progress);
 

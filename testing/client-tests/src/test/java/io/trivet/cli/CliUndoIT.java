@@ -17,6 +17,7 @@ import io.trivet.client.TrivetClient;
 import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.WithTrivet;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -164,16 +165,59 @@ class CliUndoIT {
         UndoPlan plan = client.planUndo(prefix, true, time).await();
         assertThrows(NotDoneException.class, client.undo(plan, done -> {})::await);
         trivet("get ~/stray").exits(0);
-        trivet("undo --prefix ~/ --skip-unknown --to " + time).exits(0);
+        assertSays(trivet("undo --prefix ~/ --skip-unknown --to " + time).exits(4), "not undone: ~/limit");
         assertEquals(prefix + "limit\t16\n", trivet("list ~/ --values").out());
     }
 
     @Test
-    void warnsAboutHalfATransaction() {
+    void halfATransactionNeedsForce() {
         String time = now();
-        trivet("txn put ~/limit 10 put ~/b 1").exits(0);
-        assertSays(trivet("undo ~/b --dry-run"), "A transaction wrote 2 keys, but the undo covers only 1");
+        trivet("txn put ~/limit 10 put ~/b 1 delete ~/absent").exits(0);
+        assertSays(trivet("undo ~/b").exits(5), "A transaction wrote 2 keys, but the undo covers only 1");
         assertEquals(List.of(), client.planUndo(prefix, true, time).await().warnings());
+        UndoPlan half =
+                client.planUndo(prefix + "b", false, null).await().onlyWrites().inBatches();
+        assertThrows(NotDoneException.class, client.undo(half, done -> {})::await);
+        assertEquals(newest("limit").time(), newest("b").time());
+        trivet("undo ~/b --force").exits(0);
+        trivet("get ~/b").exits(3);
+    }
+
+    private KeyHistory.Version newest(String key) {
+        return client.history(prefix + key).await().versions().get(0);
+    }
+
+    @Test
+    void namesSkippedLocksAndKeysThatMayHaveAnOwner() {
+        String time = now();
+        trivet("put ~/held x --content-type application/octet-stream;consul-session=" + UUID.randomUUID())
+                .exits(0);
+        trivet("put ~/owned x --ttl 1h").exits(0);
+        client.touch(prefix + "limit", Duration.ofHours(1)).await();
+        assertEquals("touch", newest("limit").change());
+        assertSays(trivet("undo --prefix ~/ --to " + time).exits(4), "'~/owned' has an expiry");
+        UndoPlan plan = client.planUndo(prefix, true, time).await();
+        assertEquals(List.of(prefix + "held"), client.undo(plan, done -> {}).await());
+    }
+
+    @Test
+    void aNewRuleDoesNotBringBackTheVersionsOfAStoppedOne() {
+        trivet("put ~/limit secret").exits(0);
+        trivet("put ~/limit public").exits(0);
+        UndoPlan plan = client.planUndo(prefix + "limit", false, null).await();
+        trivet("history stop ~/").exits(0);
+        trivet("history keep ~/").exits(0);
+        assertFalse(trivet("history ~/limit -o json").out().contains("secret"));
+        assertThrows(ConditionFailedException.class, client.undo(plan, done -> {})::await);
+    }
+
+    @Test
+    void usageCountsTheHistoriesOfPresentAndDeletedKeys() {
+        putMany(2, "x".repeat(10_000));
+        trivet("txn put ~/0 small delete ~/1").exits(0);
+        JsonObject usage = trivet("usage ~/ -o json").json();
+        assertEquals(2, usage.getInteger("keys"));
+        assertEquals(20_500, usage.getInteger("bytes"), 500);
     }
 
     @Test

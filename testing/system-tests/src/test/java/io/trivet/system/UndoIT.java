@@ -2,7 +2,6 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
@@ -132,8 +131,7 @@ class UndoIT {
         ann.expect(200, w1, "POST /v1/locks/held?prefix=app/ann/&lease=1h");
         ann.expect(200, consul, "PUT /v1/kv/app/ann/leader?acquire=" + session + " me");
         String before = trivet("list app/ -o json").output();
-        String plan = trivet("undo --prefix app/ --to " + time).output();
-        assertTrue(plan.matches("(?s).*skip \\(lock\\) +app/ann/leader.*"), plan);
+        trivet("undo --prefix app/ --to " + time).exits(4).says("Skipped, so not undone: app/ann/leader");
         assertEquals(before, trivet("list app/ -o json").output());
     }
 

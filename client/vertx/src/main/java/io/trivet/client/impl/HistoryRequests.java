@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /** Reads histories, and plans and applies an undo. */
 record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
@@ -61,6 +62,7 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
     private static UndoPlan planOf(Instant to, List<JsonObject> found) {
         List<UndoPlan.Step> steps = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
+        List<String> obstacles = new ArrayList<>();
         Map<JsonObject, List<String>> keysByTransaction = new LinkedHashMap<>();
         for (JsonObject json : found) {
             UndoPlan.Step step = stepOf(json);
@@ -71,7 +73,14 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
             if (step.isWrite() && json.getBoolean("loses_value", false)) {
                 warnings.add("The present value of '" + step.key() + "' is too large to keep, so it will be lost.");
             }
-            if (step.isWrite() || isAsBefore) {
+            if (step.isWrite() && json.containsKey("expires_at")) {
+                warnings.add("'" + step.key() + "' has an expiry. If a process owns this key, it will lose it.");
+            }
+            // An expired key is absent, as it would be without the undone changes.
+            if (step.isWrite() || isAsBefore || step.reason().equals(Optional.of("expired"))) {
+                if (json.getBoolean("time_unclear", false)) {
+                    obstacles.add("A clock was wrong, so the state of '" + step.key() + "' at that time is unclear.");
+                }
                 for (Object transaction : json.getJsonArray("transactions")) {
                     keysByTransaction.putIfAbsent((JsonObject) transaction, new ArrayList<>());
                     keysByTransaction.get(transaction).add(step.key());
@@ -80,12 +89,14 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
         }
         keysByTransaction.forEach((transaction, keys) -> {
             if (keys.size() < transaction.getInteger("writes")) {
-                warnings.add("A transaction wrote %s keys, but the undo covers only %s of them, such as '%s'."
+                obstacles.add("A transaction wrote %s keys, but the undo covers only %s of them, such as '%s'."
                         .formatted(transaction.getInteger("writes"), keys.size(), keys.get(0)));
             }
         });
+        warnings.addAll(obstacles);
         boolean atomic = steps.stream().filter(UndoPlan.Step::isWrite).count() <= MAX_TRANSACTION_WRITES;
-        return new UndoPlan(Optional.ofNullable(to), List.copyOf(steps), atomic, List.copyOf(warnings));
+        return new UndoPlan(
+                Optional.ofNullable(to), List.copyOf(steps), atomic, List.copyOf(warnings), !obstacles.isEmpty());
     }
 
     private static UndoPlan.Step stepOf(JsonObject json) {
@@ -104,7 +115,17 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
             String detail = "The earlier state of '" + plan.unknown().get(0).key() + "' is unknown. See onlyWrites().";
             return Future.failedFuture(
                     Problem.local("incomplete-history", detail).toNotDone());
+        } else if (plan.needsForce()) {
+            String detail = "The undo may give a state that never existed. See warnings() and forced().";
+            return Future.failedFuture(
+                    Problem.local("inconsistent-undo", detail).toNotDone());
         }
+        return revert(plan, progress)
+                .map(left ->
+                        Stream.concat(plan.skipped().stream(), left.stream()).toList());
+    }
+
+    private Future<List<String>> revert(UndoPlan plan, IntConsumer progress) {
         List<JsonObject> reverts = plan.onlyWrites().steps().stream()
                 .map(step -> JsonObject.of("op", "revert", "key", step.key(), "from", step.from(), "to", step.to()))
                 .toList();

@@ -35,6 +35,9 @@ public final class UndoCommand extends KeyCommands.OnKey {
     @Option(names = "--skip-unknown", description = "Leaves out the keys whose earlier state is unknown.")
     private boolean skipUnknown;
 
+    @Option(names = "--force", description = "Allows splitting a transaction, or unclear times.")
+    private boolean force;
+
     @Option(names = "--yes", description = "Does not ask for confirmation on a terminal.")
     private boolean confirmed;
 
@@ -54,10 +57,16 @@ public final class UndoCommand extends KeyCommands.OnKey {
             throw new CliFailure(
                     CliFailure.NOT_DONE,
                     "Nothing was changed. " + (prefix ? "To undo the rest, add --skip-unknown." : "Restore a backup."));
+        } else if (plan.needsForce() && !force) {
+            throw new CliFailure(
+                    CliFailure.NOT_DONE,
+                    "This undo may give a state that never existed. Nothing was changed."
+                            + " Choose another prefix or time, or add --force.");
         }
-        List<String> left = apply(plan.onlyWrites());
+        plan.skipped().forEach(skipped -> streams.tell("Skipped, so not undone: " + PrintableText.line(skipped)));
+        List<String> left = apply(plan.onlyWrites().forced());
         left.forEach(changed -> streams.tell("Changed after the plan, so not undone: " + PrintableText.line(changed)));
-        return left.isEmpty() ? 0 : CliFailure.CONDITION_FAILED;
+        return left.isEmpty() && plan.skipped().isEmpty() ? 0 : CliFailure.CONDITION_FAILED;
     }
 
     private static void requireTime(String text) {
@@ -89,7 +98,9 @@ public final class UndoCommand extends KeyCommands.OnKey {
                     .put("changed_at", step.changedAt()));
         }
         if (shared.json()) {
-            streams.printJson(JsonObject.of("to", plan.to().orElse(null), "steps", steps, "warnings", plan.warnings()));
+            streams.printJson(JsonObject.of("to", plan.to().orElse(null), "steps", steps, "warnings", plan.warnings())
+                    .put("skipped", plan.skipped().size())
+                    .put("needs_force", plan.needsForce()));
         } else if (!steps.isEmpty()) {
             table.print(streams);
         }
