@@ -71,6 +71,7 @@ final class UndoMutants {
                                     "new CommitInfo(time,", "new CommitInfo(seen.get(claimed.get(0)).proposedTime(),")),
             Mutant.of(
                     "H9: a write ignores the time of the previous version",
+                    Scenario.WRITE_AFTER_FASTER_CLOCK,
                     in("VersionList").replace("timeInOrder(next.time())", "next.time()")));
 
     private UndoMutants() {}

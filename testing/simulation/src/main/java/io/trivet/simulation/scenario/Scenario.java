@@ -67,6 +67,7 @@ public enum Scenario {
     INTENT_BEFORE_HISTORY_RULE(() -> new UndoScenarios().intentBeforeRule()),
     AGING_TOMBSTONE(() -> new UndoScenarios().agingTombstone()),
     FORBIDDEN_REVERTS(() -> new UndoScenarios().forbiddenReverts()),
+    WRITE_AFTER_FASTER_CLOCK(() -> new UndoScenarios().writeAfterFasterClock()),
     PULL_FROM_REPLACED_LEADER(SiteScenarios::replacedLeader),
     PULL_FROM_DAMAGED_LEADER(SiteScenarios::damagedLeader),
     SHARED_ROW_ONLY_IN_CACHE(SiteScenarios::rowOnlyInCache),

@@ -11,8 +11,10 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
@@ -90,6 +92,19 @@ final class UndoScenarios {
         run(new Action.Revert(4, 2));
         run(new Action.Revert(4, 3));
         return expect("[=1, =2, =3, =4]");
+    }
+
+    /** H9: a transaction gets its time from a leader whose clock is ahead, and a single write follows at once. */
+    Optional<String> writeAfterFasterClock() {
+        install(1, RULE);
+        StepReply.Observed claimed = (StepReply.Observed) run(new TransactionStep.WriteIntent(
+                1, 10_000, Optional.empty(), Optional.of(put("2", "")), TransactionStep.Query.NOTHING));
+        CommitInfo info = new CommitInfo(claimed.proposedTime() + 1_000, 1);
+        run(new TransactionStep.Decide(claimed.intent(), Optional.of(Decision.COMMITTED), List.of(), info));
+        run(put("3", ""));
+        Row row = cluster.worker(A).storedRow(KEY).orElseThrow();
+        long time = VersionList.of(row.state(), RULE, 0).present().time();
+        return time < info.time() ? Optional.of("the history goes back in time") : expect("[=1, =2, =3]");
     }
 
     private Future<BackupResponse> install(long version, HistoryRule... rules) {
