@@ -74,10 +74,9 @@ public final class Gateway {
 
     /** Runs an operation. The future completes by the deadline and never fails. */
     public Future<GatewayResult> submit(GatewayRequest operation) {
-        // The ids of a transaction's anchor may be far ahead of the ids of its other keys.
-        boolean checksId = !(operation.action() instanceof TransactionStep step) || step.checksId();
-        Optional<Reason> refusal =
-                operation.id().filter(any -> checksId).flatMap(clientId -> checkClientId(clientId, operation.key()));
+        Optional<Reason> refusal = operation
+                .idToCheck()
+                .flatMap(clientId -> RetrySafety.checkClientId(clientId, scheduler.wallClockMillis(), settings.ids()));
         OperationId id = operation.id().orElseGet(() -> idClock.next(operation.key()));
         if (refusal.isPresent()) {
             return refused(id, refusal.get());
@@ -171,10 +170,6 @@ public final class Gateway {
     private boolean isUnavailable(Bytes key) {
         Optional<ClusterMap> map = maps.newest();
         return map.isPresent() && workers.isUnavailable(map.get(), router.partition(key));
-    }
-
-    private Optional<Reason> checkClientId(OperationId clientId, Bytes key) {
-        return RetrySafety.checkClientId(clientId, idClock.time(key), scheduler.wallClockMillis(), settings.ids());
     }
 
     private static Future<GatewayResult> refused(OperationId id, Reason reason) {

@@ -5,6 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.data.TransactionStep;
 import java.util.Optional;
 
 /**
@@ -70,6 +71,11 @@ public record GatewayRequest(
 
     public GatewayRequest withAuthor(Author other) {
         return new GatewayRequest(key, action, condition, fingerprint, timeoutMillis, id, timeline, other);
+    }
+
+    /** Only the anchor checks a transaction's id, because its ids may be far ahead of those of the other keys. */
+    Optional<OperationId> idToCheck() {
+        return action instanceof TransactionStep step && !step.checksId() ? Optional.empty() : id;
     }
 
     long timeoutOr(long defaultTimeout) {

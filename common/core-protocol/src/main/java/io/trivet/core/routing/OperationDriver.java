@@ -222,7 +222,7 @@ final class OperationDriver {
             case STALE_MAP -> onStaleMap(attempt);
             case OVERLOADED, DEADLINE_EXCEEDED, DAMAGED -> schedule(backoff.nextPauseMillis(), this::sendToLeader);
             case ID_TOO_OLD -> onIdTooOld(attempt, rejection.newestId());
-            case ID_FROM_THE_FUTURE -> giveUp(Reason.ID_FROM_THE_FUTURE);
+            case ID_FROM_THE_FUTURE -> onIdFromTheFuture(attempt);
         }
     }
 
@@ -278,10 +278,35 @@ final class OperationDriver {
      * that.
      */
     private void onIdTooOld(Attempt attempt, OperationId newest) {
-        if (retrySafety.mayTakeNewId() || !retrySafety.awaitsResponses()) {
+        if (retrySafety.isProbing()) {
+            onProbed(attempt, newest);
+        } else if (retrySafety.mayTakeNewId() || !retrySafety.awaitsResponses()) {
             retryWithNewId(attempt, newest);
         } else {
             schedule(responseMillis(attempt), () -> retryWithNewId(attempt, newest));
+        }
+    }
+
+    private void onProbed(Attempt attempt, OperationId newest) {
+        long leadMillis = retrySafety.id().timeMillis() - newest.timeMillis();
+        if (retrySafety.admitId(newest)) {
+            send(new Route(attempt.worker(), false));
+        } else if (leadMillis <= gateway.settings.ids().maxClientLeadMillis()) {
+            // The id follows its key, but would push it beyond the limit. That limit moves on with the clock.
+            schedule(backoff.nextPauseMillis(), this::sendToLeader);
+        } else {
+            giveUp(Reason.ID_FROM_THE_FUTURE);
+        }
+    }
+
+    /** A key keeps the ids of its single writes and of its transactions apart, and only one kind may be ahead. */
+    private void onIdFromTheFuture(Attempt attempt) {
+        gateway.idClock.forget(operation.key());
+        long leadMillis = retrySafety.id().timeMillis() - gateway.scheduler.wallClockMillis();
+        if (retrySafety.mayTakeNewId() && leadMillis > gateway.settings.ids().maxClientLeadMillis()) {
+            retryWithNewId(attempt, OperationId.NONE);
+        } else {
+            giveUp(Reason.ID_FROM_THE_FUTURE);
         }
     }
 
@@ -290,7 +315,7 @@ final class OperationDriver {
             retrySafety.takeNewId(newest);
             schedule(backoff.nextRetryDelayMillis(), () -> send(new Route(attempt.worker(), false)));
         } else {
-            // The gateway must accept the id with which the client follows this answer.
+            // The id with which the client follows this answer then needs no probe.
             gateway.idClock.observe(operation.key(), newest.timeMillis());
             giveUp(Reason.ID_TOO_OLD, newest);
         }

@@ -21,8 +21,14 @@ final class OperationIdClock {
     private static final long LOW_BITS = (1L << 62) - 1;
     private static final long STEP_BITS = (1L << 32) - 1;
 
-    /** Leaders reject ids that are more than an hour ahead. */
-    private static final long MAX_AHEAD_MILLIS = 1_200_000;
+    /** A client's lead counts from at most this far ahead, so that a client cannot push a key further and further. */
+    private static final long MAX_PUSH_MILLIS = 1_200_000;
+
+    /** The clock of the gateway that has admitted an id may be ahead of this one. */
+    private static final long SKEW_MILLIS = 2_000;
+
+    /** Ids keep rising if the wall clock is set back by this much. After a larger step, they follow that clock. */
+    private static final long MAX_SETBACK_MILLIS = 10_000;
 
     private final Scheduler scheduler;
     private final LongSupplier random;
@@ -44,28 +50,34 @@ final class OperationIdClock {
 
     /** Notes the time of the key's newest id. */
     void observe(Bytes key, long idMillis) {
-        long now = scheduler.wallClockMillis();
-        if (idMillis > now) {
-            keysAhead.merge(key, randomId(Math.min(idMillis, now + MAX_AHEAD_MILLIS)), OperationId::max);
+        if (idMillis > scheduler.wallClockMillis()) {
+            keysAhead.merge(key, randomId(idMillis), OperationId::max);
         }
     }
 
-    /** Returns the wall clock's time, or that of the key's newest known id if it is later. */
-    long time(Bytes key) {
+    /** Returns the key's ids to the wall clock. */
+    void forget(Bytes key) {
+        keysAhead.remove(key);
+    }
+
+    /** Returns the latest time that a client's id may have, as far as this gateway knows the key. */
+    long latestClientMillis(Bytes key, long maxLeadMillis) {
         long now = scheduler.wallClockMillis();
-        long newest = keysAhead.getOrDefault(key, OperationId.NONE).timeMillis();
-        return Math.max(now, Math.min(newest, now + MAX_AHEAD_MILLIS));
+        long newest =
+                Math.max(now, keysAhead.getOrDefault(key, OperationId.NONE).timeMillis());
+        long limit = now + MAX_PUSH_MILLIS + maxLeadMillis;
+        // Only wrong clocks take a key beyond the limit. Clients must then follow, or they could not write that key.
+        return newest > limit + SKEW_MILLIS ? newest + maxLeadMillis : Math.min(newest + maxLeadMillis, limit);
     }
 
     /** Returns an id that is not older than the key's newest known id. */
     OperationId next(Bytes key) {
         OperationId current = nextByWallClock();
         OperationId ahead =
-                keysAhead.computeIfPresent(key, (same, newest) -> isAhead(newest, current) ? stepAbove(newest) : null);
+                keysAhead.computeIfPresent(key, (same, newest) -> newest.isAbove(current) ? stepAbove(newest) : null);
         return ahead == null ? current : ahead;
     }
 
-    /** Returns an id above {@code other}, even if that lies further ahead than the clock may follow. */
     OperationId nextAbove(Bytes key, OperationId other) {
         observe(key, other.timeMillis() + 1);
         OperationId next = next(key);
@@ -74,17 +86,9 @@ final class OperationIdClock {
 
     private OperationId nextByWallClock() {
         OperationId fresh = randomId(scheduler.wallClockMillis());
-        last = fresh.timeMillis() <= last.timeMillis() && isWithinReach(last, fresh) ? stepAbove(last) : fresh;
+        long setbackMillis = last.timeMillis() - fresh.timeMillis();
+        last = setbackMillis >= 0 && setbackMillis <= MAX_SETBACK_MILLIS ? stepAbove(last) : fresh;
         return last;
-    }
-
-    private static boolean isAhead(OperationId id, OperationId current) {
-        return id.isAbove(current) && isWithinReach(id, current);
-    }
-
-    /** An earlier id is out of reach after the wall clock was set far back. */
-    private static boolean isWithinReach(OperationId id, OperationId current) {
-        return id.timeMillis() <= current.timeMillis() + MAX_AHEAD_MILLIS;
     }
 
     private OperationId randomId(long timeMillis) {

@@ -13,6 +13,9 @@ import java.util.Optional;
  *
  * <p>An attempt is <em>open</em> while it may have been applied: it has no response, its outcome is unknown, or its
  * decline was held back. A rejected attempt counts as never sent.
+ *
+ * <p>A client's id may be far ahead only if its key is too, which this gateway may not know. The attempts are then
+ * <em>probes</em>: they carry the lowest id, so the leader rejects them as too old and reports the key's newest id.
  */
 final class RetrySafety {
     private final Gateway gateway;
@@ -20,6 +23,7 @@ final class RetrySafety {
     private final List<Attempt> openAttempts = new ArrayList<>();
     private OperationId id;
     private long idCreatedAt;
+    private boolean probing;
 
     RetrySafety(Gateway gateway, GatewayRequest operation, OperationId id) {
         this.gateway = gateway;
@@ -28,22 +32,15 @@ final class RetrySafety {
         // A client's id may have been created long before it arrived.
         long age = hasClientId() ? Math.max(0, gateway.scheduler.wallClockMillis() - id.timeMillis()) : 0;
         this.idCreatedAt = gateway.scheduler.nowMillis() - age;
+        this.probing = operation.idToCheck().isPresent() && isTooFarAhead();
         gateway.addPending(id);
     }
 
-    /**
-     * Returns why a client's id must be rejected before anything is sent. The lead counts from the key's time.
-     * Otherwise no id would be both new enough for a key that a fast clock has written, and old enough for this check.
-     *
-     * @param keyMillis see {@link OperationIdClock#time}
-     */
+    /** Returns why a client's id must be rejected before anything is sent. */
     static Optional<GatewayResult.Reason> checkClientId(
-            OperationId id, long keyMillis, long wallClockMillis, GatewaySettings.Ids limits) {
+            OperationId id, long wallClockMillis, GatewaySettings.Ids limits) {
         if (!id.isVersion7()) {
             return Optional.of(GatewayResult.Reason.ID_NOT_VERSION_7);
-        }
-        if (id.timeMillis() > keyMillis + limits.maxClientLeadMillis()) {
-            return Optional.of(GatewayResult.Reason.ID_FROM_THE_FUTURE);
         }
         boolean tooOld = wallClockMillis - id.timeMillis() > limits.retryWindowMillis();
         return tooOld ? Optional.of(GatewayResult.Reason.ID_TOO_OLD) : Optional.empty();
@@ -53,18 +50,36 @@ final class RetrySafety {
         return id;
     }
 
+    boolean isProbing() {
+        return probing;
+    }
+
+    /** Ends the probes if the key's newest id allows the client's id, and returns whether it does. */
+    boolean admitId(OperationId newest) {
+        gateway.idClock.observe(operation.key(), newest.timeMillis());
+        probing = isTooFarAhead();
+        return !probing;
+    }
+
+    private boolean isTooFarAhead() {
+        long maxLeadMillis = gateway.settings.ids().maxClientLeadMillis();
+        return id.timeMillis() > gateway.idClock.latestClientMillis(operation.key(), maxLeadMillis);
+    }
+
     Attempt startAttempt(LeaderRouter.Route route, int leader) {
         // With this flag the leader records even a decline, so no other attempt can be applied after it.
         boolean mayBeDuplicate = hasClientId() || !openAttempts.isEmpty();
         Attempt attempt =
                 new Attempt(route, mayBeDuplicate, leader, gateway.maps.version(), gateway.scheduler.nowMillis());
-        openAttempts.add(attempt);
+        if (!probing) {
+            openAttempts.add(attempt);
+        }
         return attempt;
     }
 
     OperationRequest request(Attempt attempt, int partition, long deadline) {
         Operation payload = new Operation(
-                id,
+                probing ? OperationId.NONE : id,
                 operation.key(),
                 operation.action(),
                 operation.condition(),

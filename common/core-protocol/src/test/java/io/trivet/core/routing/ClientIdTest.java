@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientIdTest {
     private static final GatewaySettings.Ids IDS = GatewaySettings.Ids.DEFAULTS;
+    private static final long YEAR = 365 * 86_400_000L;
     private static final Bytes OTHER_KEY = Bytes.utf8("other");
 
     private final GatewayFixture fixture = new GatewayFixture();
@@ -48,10 +49,48 @@ class ClientIdTest {
 
     @Test
     void rejectsAnIdTooFarAhead() {
-        assertNotApplied(Reason.ID_FROM_THE_FUTURE, submitMadeAt(IDS.maxClientLeadMillis() + 1));
-        fixture.assertSends(0);
+        assertRejectedAfterProbe(submitMadeAt(IDS.maxClientLeadMillis() + 1));
         submitMadeAt(IDS.maxClientLeadMillis());
-        fixture.assertSends(1);
+        assertEquals(IDS.maxClientLeadMillis(), leadOfLastId());
+    }
+
+    private long leadOfLastId() {
+        return fixture.last().id().timeMillis() - fixture.scheduler.wallClockMillis();
+    }
+
+    private void answerProbe(long offset) {
+        assertEquals(OperationId.NONE, fixture.last().id());
+        fixture.last().tooOld(OperationId.of(fixture.scheduler.wallClockMillis() + offset, 0, 0));
+    }
+
+    private void assertRejectedAfterProbe(Future<GatewayResult> result) {
+        answerProbe(0);
+        assertNotApplied(Reason.ID_FROM_THE_FUTURE, result);
+    }
+
+    @Test
+    void aClientMayFollowAWrongYearThatAnotherGatewayHasReported() {
+        Future<GatewayResult> result = submitMadeAt(YEAR + 1);
+        answerProbe(YEAR);
+        assertEquals(YEAR + 1, leadOfLastId());
+        fixture.last().done(CREATED);
+        assertEndsWith(CREATED, result);
+    }
+
+    @Test
+    void anUnansweredProbeLeavesNoDoubt() {
+        Future<GatewayResult> result = submitMadeAt(YEAR);
+        fixture.advance(GatewayFixture.TIMEOUT);
+        assertNotApplied(Reason.DEADLINE, result);
+    }
+
+    @Test
+    void aGeneratedIdReturnsToTheClockIfTheLeaderFindsItAhead() {
+        fixture.gateway.submit(PUT);
+        answerWithNewestIdAt(YEAR);
+        assertEquals(YEAR, leadOfGeneratedId(PUT.key()));
+        fixture.last().reject(OperationOutcome.Reason.ID_FROM_THE_FUTURE);
+        assertEquals(0, leadOfLastId());
     }
 
     private void answerWithNewestIdAt(long offset) {
@@ -62,7 +101,7 @@ class ClientIdTest {
     /** Returns how far the gateway's id for a write of this key is ahead of the wall clock. */
     private long leadOfGeneratedId(Bytes key) {
         fixture.gateway.submit(GatewayRequest.of(key, PUT.action()));
-        return fixture.last().id().timeMillis() - fixture.scheduler.wallClockMillis();
+        return leadOfLastId();
     }
 
     @Test
@@ -73,17 +112,17 @@ class ClientIdTest {
         assertEquals(Reason.ID_TOO_OLD, ((GatewayResult.NotApplied) rejected.result()).reason());
 
         GatewayRequest other = GatewayRequest.of(OTHER_KEY, PUT.action()).withId(OperationId.of(now + 300_001, 3, 4));
-        assertNotApplied(Reason.ID_FROM_THE_FUTURE, fixture.gateway.submit(other));
+        assertRejectedAfterProbe(fixture.gateway.submit(other));
         submitMadeAt(300_001);
-        fixture.assertSends(2);
+        assertEquals(300_001, leadOfLastId());
     }
 
     @Test
     void onlyTheAnchorOfATransactionLimitsTheLeadOfItsId() {
         OperationId ahead = OperationId.of(fixture.scheduler.wallClockMillis() + 300_000, 3, 4);
-        assertNotApplied(Reason.ID_FROM_THE_FUTURE, claim(Optional.empty(), ahead));
+        assertRejectedAfterProbe(claim(Optional.empty(), ahead));
         claim(Optional.of(new Intent.Name(OTHER_KEY, RowStamp.NONE)), ahead);
-        fixture.assertSends(1);
+        assertEquals(ahead, fixture.last().id());
     }
 
     private Future<GatewayResult> claim(Optional<Intent.Name> anchor, OperationId id) {
@@ -98,7 +137,11 @@ class ClientIdTest {
             submitMadeAt(lead);
             answerWithNewestIdAt(lead);
         }
-        assertNotApplied(Reason.ID_FROM_THE_FUTURE, submitMadeAt(21 * 60_000 + 1));
+        submitMadeAt(21 * 60_000 + 1);
+        answerProbe(21 * 60_000);
+        fixture.advance(2 * GatewaySettings.Pauses.DEFAULTS.minMillis());
+        answerProbe(20 * 60_000);
+        assertEquals(21 * 60_000 + 1 - 2 * GatewaySettings.Pauses.DEFAULTS.minMillis(), leadOfLastId());
     }
 
     @Test

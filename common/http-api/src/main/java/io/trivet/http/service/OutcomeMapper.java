@@ -205,7 +205,8 @@ public final class OutcomeMapper {
                         ProblemType.IDEMPOTENCY_KEY_TOO_OLD,
                         "The idempotency key is older than 30 s, or older than all writes that a written key remembers."
                                 + " Nothing was changed by this request, but an earlier attempt may have been applied."
-                                + " Read the data to check, and use a new idempotency key if you retry.");
+                                + " Read the data to check, and use a new idempotency key if you retry."
+                                + " Its time must be after 'newest_time_ms', if this error has that field.");
             case ID_FROM_THE_FUTURE ->
                 clientChoseId
                         ? new ProblemException(

@@ -6,6 +6,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.SeededRandom;
@@ -40,6 +41,8 @@ public final class SimCluster extends TestedCluster {
     private final SeededRandom latencyRandom;
     private final SimDiskLevels diskLevels = new SimDiskLevels();
     private final SimDisks disks = new SimDisks(this);
+    private final List<SimWallClock> clocks = new ArrayList<>();
+    private long clockError;
 
     public SimCluster(
             SimWorld world,
@@ -72,6 +75,19 @@ public final class SimCluster extends TestedCluster {
 
     private UUID newIdentity() {
         return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    SimWallClock newClock(long skewMillis) {
+        SimWallClock clock = new SimWallClock(world.clockOffset() + clockError + skewMillis, 0);
+        clocks.add(clock);
+        return clock;
+    }
+
+    /** Sets the clocks of all workers and gateways this far ahead of the right time. */
+    void setClockError(long millis) {
+        trace().add(() -> "all clocks are " + millis + " ms ahead");
+        clocks.forEach(clock -> clock.jump(millis - clockError));
+        clockError = millis;
     }
 
     public void start() {

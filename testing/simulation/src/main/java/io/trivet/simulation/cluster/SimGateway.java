@@ -25,8 +25,7 @@ public final class SimGateway implements ClientGateway {
     SimGateway(SimCluster cluster, int address) {
         this.cluster = cluster;
         this.address = address;
-        this.clock = new SimWallClock(
-                cluster.world().clockOffset() + cluster.random().below(30), 0);
+        this.clock = cluster.newClock(cluster.random().below(30));
         start();
     }
 

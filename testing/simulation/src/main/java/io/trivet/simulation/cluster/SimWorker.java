@@ -30,8 +30,7 @@ public final class SimWorker {
         this.number = number;
         this.identity = identity;
         this.database = new SimDatabase(cluster.time(), identity);
-        this.clock = new SimWallClock(
-                cluster.world().clockOffset() + cluster.random().below(20), 0);
+        this.clock = cluster.newClock(cluster.random().below(20));
         database.onCommit((write, result) -> {
             cluster.trace().add(() -> this + " commits " + CheckingListener.describeCommit(write, result));
             cluster.digest().addCommit(number, write, result);

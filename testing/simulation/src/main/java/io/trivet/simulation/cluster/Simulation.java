@@ -24,6 +24,7 @@ public final class Simulation {
     private final SimNemesis nemesis;
     private final Optional<UpgradeWorkload> upgrade;
     private final Optional<UndoWorkload> undo;
+    private final Optional<WrongClocks> wrongClocks;
 
     private Simulation(long seed, RunOptions options) {
         this.seed = seed;
@@ -41,6 +42,7 @@ public final class Simulation {
         Optional<BackupWorkload> backups =
                 options.backedUp() ? Optional.of(new BackupWorkload(new SeededRandom(-seed))) : Optional.empty();
         this.cluster = new SimCluster(SimWorld.of(options), world, profile, options, watchWorkload, backups);
+        this.wrongClocks = WrongClocks.forSeed(seed, options, cluster);
         this.nemesis = new SimNemesis(cluster, random.fork());
         this.undo = options.undo() ? Optional.of(new UndoWorkload(cluster, random.fork())) : Optional.empty();
         this.upgrade = options.upgrades() ? Optional.of(new UpgradeWorkload(cluster, random.fork())) : Optional.empty();
@@ -66,6 +68,7 @@ public final class Simulation {
         cluster.backupWorkload().ifPresent(present -> present.start(cluster));
         upgrade.ifPresent(UpgradeWorkload::start);
         undo.ifPresent(UndoWorkload::start);
+        wrongClocks.ifPresent(WrongClocks::start);
         if (seed % SEEDS_PER_RUN_WITH_FULL_DISKS == 0 && profile.hasFaults()) {
             cluster.versions().expectExhaustedDisks();
             cluster.diskLevels().changeUntilHealed(cluster, random.fork());
@@ -102,6 +105,7 @@ public final class Simulation {
                 .or(this::checkReplicasConverge)
                 .or(this::checkIntentsEnd)
                 .or(cluster::checkHistory)
+                .or(() -> wrongClocks.flatMap(WrongClocks::checkRecovery))
                 .or(this::checkWatchedKeysExpire);
     }
 

@@ -78,6 +78,9 @@ final class ExactlyOnceMutants {
             Mutant.of(
                     "a write gets a new id while the old one may be applied",
                     in("RetrySafety").replace("!hasClientId() && openAttempts.isEmpty()", "true")),
+            Mutant.of(
+                    "wrong clocks stop the transactions",
+                    in("WriteBatchApplier").remove("tentative ? Optional.empty() :")),
             Mutant.of("a read ends as unknown", in("RetrySafety").remove("!operation.isRead() &&")));
 
     private ExactlyOnceMutants() {}

@@ -110,7 +110,8 @@ final class LeaderMutants {
             Mutant.of(
                     "a purge does not wait for an id from the future",
                     Scenario.PURGED_FUTURE_ID,
-                    in("TombstonePurge").remove("&& !hasIdFromTheFuture(row)")),
+                    in("TombstonePurge").remove("hasIdFromTheFuture(watermark) ||")),
+            Mutant.of("wrong clocks stop the purges", in("TombstonePurge").remove("!isWatermarkAhead &&")),
             Mutant.of(
                     "a purge needs only a quorum",
                     6_000,

@@ -45,7 +45,8 @@ final class IdempotencyCheck {
             // Report the newest id. On a hot key, an id just above the dropped ones would soon be too old again.
             return Optional.of(Rejected.tooOld(recent.newestId()));
         }
-        if (isTooFarAhead(operation.id(), recent)) {
+        // Once a row drops an id from the far future, it rejects all current ids as too old (R10).
+        if (leadMillis(operation.id(), state) > settings.times().retention().maxIdAheadMillis()) {
             return Optional.of(Rejected.because(Reason.ID_FROM_THE_FUTURE));
         }
         return Optional.empty();
@@ -60,19 +61,22 @@ final class IdempotencyCheck {
         return recent.find(id);
     }
 
-    /** Once a row drops an id from the far future, it rejects all current ids as too old (R10). */
-    private boolean isTooFarAhead(OperationId id, RecentOperations recent) {
-        long validFromMillis = id.timeMillis() - settings.times().retention().maxIdAheadMillis();
-        return validFromMillis > wallClockMillis
-                && validFromMillis > recent.newestId().timeMillis();
+    private long leadMillis(OperationId id, KeyState state) {
+        return id.timeMillis() - Math.max(wallClockMillis, state.newestId().timeMillis());
     }
 
     void record(Operation operation, WriteReply reply) {
-        record(new RecentOperations.Entry(operation.id(), operation.fingerprint(), operation.gateway(), reply));
+        recorded.add(new RecentOperations.Entry(operation.id(), operation.fingerprint(), operation.gateway(), reply));
     }
 
-    void record(RecentOperations.Entry entry) {
-        recorded.add(entry);
+    /**
+     * Records a transaction's write, which only completes the results of a replay. An anchor whose ids are far ahead
+     * must not pass that time on to other keys, because their tombstones could then not be purged.
+     */
+    void recordCommitted(RecentOperations.Entry entry, KeyState state) {
+        if (leadMillis(entry.id(), state) <= settings.times().retention().retryHorizonMillis()) {
+            recorded.add(entry);
+        }
     }
 
     /** Returns the operations that the batch's row must remember. */

@@ -111,7 +111,7 @@ public final class WriteBatchApplier {
         if (operation.action() instanceof Operation.Action.Merge merge) {
             return merge(merge);
         }
-        Optional<OperationOutcome> decidedById = idempotency.check(operation, state);
+        Optional<OperationOutcome> decidedById = tentative ? Optional.empty() : idempotency.check(operation, state);
         if (decidedById.isPresent()) {
             return decidedById.get();
         }
@@ -379,7 +379,7 @@ public final class WriteBatchApplier {
 
     /** Takes over the result of a {@link #tentative} batch. */
     void adopt(KeyState next, CommitInfo info) {
-        next.recent().operations().forEach(idempotency::record);
+        next.recent().operations().forEach(entry -> idempotency.recordCommitted(entry, state));
         state = history.commit(state, next, info)
                 .withRecentOperations(state.recent())
                 .withTransactions(state.transactions());

@@ -72,8 +72,8 @@ final class TombstonePurge {
         return queue.enqueue(() -> queue.ensureKnown()
                 .compose(known ->
                         isStillPurgeable() ? cache.watermark() : postpone("the row or ballot does not allow it"))
-                .compose(watermark -> isStillNeeded(watermark)
-                        ? postpone("it has a history, or other sites may lack it")
+                .compose(watermark -> hasIdFromTheFuture(watermark) || isStillNeeded(watermark)
+                        ? postpone("it has an id from the future or a history, or other sites may lack it")
                         : readAllReplicas(true))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
                 .compose(raised -> purge()));
@@ -82,7 +82,7 @@ final class TombstonePurge {
     private boolean isStillPurgeable() {
         boolean same = chosenRow
                 .row()
-                .filter(row -> row.isTombstone() && row.stamp().equals(stamp) && !hasIdFromTheFuture(row))
+                .filter(row -> row.isTombstone() && row.stamp().equals(stamp))
                 .isPresent();
         return same && !proposer.hasEnded() && isAllowed(leadership.ballot(), sentKeys, queue.key(), stamp);
     }
@@ -103,9 +103,16 @@ final class TombstonePurge {
         return shared.filter(key -> !key.mayPurge(tombstone)).isPresent();
     }
 
-    /** All new keys of the partition would inherit such an id, and reject correct ids as too old. */
-    private boolean hasIdFromTheFuture(Row tombstone) {
-        return tombstone.state().newestId().timeMillis() > leadership.wallClockMillis();
+    /**
+     * All new keys of the partition would inherit such an id, and reject correct ids as too old. But if wrong clocks
+     * have left the watermark far ahead, they do so already, and waiting would stop all purges.
+     */
+    private boolean hasIdFromTheFuture(PurgeWatermark watermark) {
+        long now = leadership.wallClockMillis();
+        long horizonMillis = leadership.settings().times().retention().retryHorizonMillis();
+        boolean isWatermarkAhead = watermark.newestId().timeMillis() > now + horizonMillis;
+        return !isWatermarkAhead
+                && chosenRow.row().orElseThrow().state().newestId().timeMillis() > now;
     }
 
     private static <T> Future<T> postpone(String reason) {

@@ -169,4 +169,13 @@ class IdempotencyCheckTest {
         Operation late = operation(3, put("late"), Precondition.NONE);
         assertEquals(Rejected.tooOld(id(7)), key.send(late, false), "the id may have been purged with the key");
     }
+
+    @Test
+    void aTransactionDoesNotPassTheTimeOfItsAnchorOnToOtherKeys() {
+        assertEquals(
+                Kind.CREATED,
+                key.commit(operation(2 * AHEAD, put("a"), Precondition.NONE)).kind());
+        key.commit(WRITE);
+        assertEquals(WRITE.id(), key.row().state().newestId());
+    }
 }

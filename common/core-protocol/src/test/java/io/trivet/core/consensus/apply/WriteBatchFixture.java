@@ -79,6 +79,14 @@ final class WriteBatchFixture {
         return batch.apply(operation, mayBeDuplicate);
     }
 
+    /** Applies the write as a transaction does at a key that is not its anchor. */
+    WriteReply commit(Operation operation) {
+        WriteBatchApplier tentative = batch.tentative();
+        WriteReply reply = reply(tentative.apply(operation, true));
+        batch.adopt(tentative.toRow(recorded -> false).state());
+        return reply;
+    }
+
     WriteReply apply(Operation.Action action) {
         return apply(action, Precondition.NONE);
     }
