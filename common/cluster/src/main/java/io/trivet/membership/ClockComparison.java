@@ -10,7 +10,6 @@ import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares this node's system clock with those of the workers that hold replicas. It tells the {@link NodeClock} the
- * time on which a majority of them agrees. Without such a majority, it changes nothing.
+ * time on which a majority of them agrees. Without such a majority, it tells only the time that most have reached.
  *
  * <p>Each reading is kept as an <em>origin</em>: its time minus this node's monotonic time. Origins do not age, so
  * readings from different moments can be compared.
@@ -83,7 +82,7 @@ final class ClockComparison {
             Future<Long> own = readOwnOrigin();
             // After a suspension of this machine, the earlier readings no longer fit its monotonic clock.
             if (before.succeeded() && own.succeeded() && agree(before.result(), own.result())) {
-                findMajority(readings).ifPresent(agreed -> judge(own.result(), agreed));
+                evaluate(own.result(), readings);
             }
         });
     }
@@ -102,19 +101,21 @@ final class ClockComparison {
         });
     }
 
-    /** Returns the median, if a majority of all workers agrees with it. */
-    private static Optional<Long> findMajority(List<Future<Long>> readings) {
+    private void evaluate(long own, List<Future<Long>> readings) {
         List<Long> origins = readings.stream()
                 .filter(Future::succeeded)
                 .map(Future::result)
                 .sorted()
                 .toList();
-        if (origins.isEmpty()) {
-            return Optional.empty();
+        int majority = readings.size() / 2 + 1;
+        if (origins.size() < majority) {
+            return;
         }
+        clock.onReachedByMajority(origins.get(origins.size() - majority));
         long median = origins.get(origins.size() / 2);
-        long agreeing = origins.stream().filter(origin -> agree(origin, median)).count();
-        return agreeing > readings.size() / 2 ? Optional.of(median) : Optional.empty();
+        if (origins.stream().filter(origin -> agree(origin, median)).count() >= majority) {
+            judge(own, median);
+        }
     }
 
     private static boolean agree(long origin, long other) {

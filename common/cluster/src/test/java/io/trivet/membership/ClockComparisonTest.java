@@ -75,6 +75,21 @@ final class ClockComparisonTest {
     }
 
     @Test
+    void withoutAnAgreementThingsEndByTheTimeThatAMajorityHasReached() {
+        errors[0] = 3_000;
+        errors[1] = 1_500;
+        silent = Set.of(1, 2);
+        start();
+        assertEquals(0, clock.agreedMillis());
+        silent = Set.of(1);
+        pass(1_000);
+        assertEquals(systemClockOf(2), clock.agreedMillis());
+        silent = Set.of();
+        pass(1_000);
+        assertEquals(systemClockOf(1), clock.agreedMillis());
+    }
+
+    @Test
     void anotherWorkersClockChangesNothing() {
         errors[1] = MINUTE;
         start();

@@ -16,6 +16,7 @@ public final class NodeClock {
     private final LongSupplier system;
     private final LongSupplier monotonic;
     private volatile OptionalLong agreedOrigin = OptionalLong.empty();
+    private volatile OptionalLong reachedOrigin = OptionalLong.empty();
     private volatile boolean outvoted;
 
     public NodeClock(LongSupplier system, LongSupplier monotonic) {
@@ -27,9 +28,15 @@ public final class NodeClock {
         return correct(systemMillis());
     }
 
-    /** Returns 0 until the first comparison, so that a node that starts with a wrong clock finds nothing due. */
+    /**
+     * Returns 0 until the first comparison, so that a node that starts with a wrong clock finds nothing due. Until the
+     * workers agree, returns the latest time that a majority of their clocks has reached.
+     */
     public long agreedMillis() {
-        return agreedOrigin.isPresent() ? millis() : 0;
+        if (agreedOrigin.isPresent()) {
+            return millis();
+        }
+        return reachedOrigin.isPresent() ? reachedOrigin.getAsLong() + monotonic.getAsLong() : 0;
     }
 
     public long systemMillis() {
@@ -65,5 +72,10 @@ public final class NodeClock {
     public void onCompared(long origin, boolean systemClockIsWrong) {
         agreedOrigin = OptionalLong.of(origin);
         outvoted = systemClockIsWrong;
+    }
+
+    /** @param origin the latest time that a majority has reached, minus the time of the monotonic clock */
+    public void onReachedByMajority(long origin) {
+        reachedOrigin = OptionalLong.of(origin);
     }
 }
