@@ -4,6 +4,7 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
@@ -39,6 +40,7 @@ import java.util.function.Predicate;
 /** Reads and writes keys within the deadline, queues and memory of one request. It checks no permissions. */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
+    private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
     private static final Action GET = new Action.Get();
     static final ProblemException UNAVAILABLE = new ProblemException(
             ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
@@ -74,6 +76,21 @@ final class ClusterAccess {
 
     long agreedTime() {
         return keys.agreedTime();
+    }
+
+    /**
+     * Starts a record's TTL again if clocks that were ahead have set its expiry (S9). The leader's clock sets the new
+     * expiry, so a gateway that is behind ends nothing early. After a failure, the next request tries again.
+     */
+    Future<Void> correctExpiry(ListedKey stored) {
+        boolean isAhead = agreedTime() > 0 && stored.writtenAt() > agreedTime() + MAX_CLOCK_SKEW_MILLIS;
+        if (!isAhead || stored.expiresAt() == KeyState.NEVER || !stored.key().startsWith(WatchFilter.GATEWAY_RECORDS)) {
+            return Future.succeededFuture();
+        }
+        Action touch = new Action.Touch(Math.max(1, stored.expiresAt() - stored.writtenAt()));
+        return write(stored.key(), touch, Precondition.ifNextVersion(stored.version() + 1))
+                .otherwiseEmpty()
+                .mapEmpty();
     }
 
     /** Throws after the deadline, which ends all retries. */

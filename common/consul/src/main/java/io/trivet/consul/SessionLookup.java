@@ -101,7 +101,7 @@ final class SessionLookup {
         ConsulSession session = ConsulSession.of(stored);
         if (!session.isLive() || cluster.agreedTime() < session.endsAt()) {
             sessions.put(stored.key(), session);
-            return Future.succeededFuture();
+            return cluster.correctExpiry(stored);
         }
         Action.Saved sameExpiry = new Action.Saved(stored.version(), stored.expiresAt());
         Action end = new Action.Put(

@@ -2,6 +2,7 @@ package io.trivet.consul;
 
 import io.trivet.auth.User;
 import io.trivet.consul.ConsulOperation.Verb;
+import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
@@ -77,6 +78,8 @@ final class WriteDraft {
         locks.forEach(lock -> keys.add(delayKey(lock.key())));
         SessionLookup sessions = new SessionLookup(cluster);
         return sessions.readWithHolders(() -> cluster.readAll(keys), lockers, SessionLookup.UNTIL_DEADLINE)
+                .compose(read ->
+                        FutureSequence.forEach(read, cluster::correctExpiry).map(read))
                 .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
                 .compose(result ->
                         result.map(Future::succeededFuture).orElseGet(() -> attempt(operations, locks, cluster, user)));

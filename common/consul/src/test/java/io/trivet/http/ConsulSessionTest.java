@@ -240,4 +240,30 @@ final class ConsulSessionTest extends ConsulFixture {
                 .onComplete(stored));
         Waits.await(stored.future());
     }
+
+    /** S9 */
+    @Test
+    void aSessionFromClocksThatWereAheadLastsOneMorePeriod() {
+        server.workers.clockAhead.set(86_400_000);
+        String id = hold("k", "release", 0);
+        server.workers.clockAhead.set(0);
+        assertEquals(id, entry("k").getString("Session"));
+        server.workers.clockAhead.set(150_000);
+        assertEquals(id, entry("k").getString("Session"));
+        server.workers.clockAhead.set(201_000);
+        put("kv/k?acquire=" + session("release", 0), "").hasBody("true");
+    }
+
+    /** S9 */
+    @Test
+    void aLockDelayFromClocksThatWereAheadLastsOneMorePeriod() {
+        server.workers.clockAhead.set(86_400_000);
+        destroy(hold("k", "delete", 50));
+        delete("kv/k").hasBody("true");
+        server.workers.clockAhead.set(0);
+        String acquire = "kv/k?acquire=" + session("release", 0);
+        put(acquire, "").hasBody("false");
+        server.workers.clockAhead.set(55_000);
+        put(acquire, "").hasBody("true");
+    }
 }
