@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Measures availability like an ordinary HTTP client: writes increasing numbers to its keys and reads them back. It is
@@ -70,14 +72,18 @@ final class ProbeClient {
     }
 
     private Future<Void> write(String key) {
-        if (!expected.mayBeWritten(key, scheduler.wallClockMillis())) {
+        if (!expected.mayBeWritten(key, scheduler.nowMillis())) {
             return Future.succeededFuture();
         }
-        OperationId id = ids.get();
+        OperationId id = expected.idFor(key, ids.get());
         long value = ++lastValue;
-        return attempt(key, false, target -> http.write(target, key, Long.toString(value), id))
+        return attempt(
+                        key,
+                        false,
+                        target -> http.write(target, key, Long.toString(value), id)
+                                .onSuccess(reply -> expected.noteNewestId(key, reply)))
                 .onSuccess(reply -> expected.acknowledged(key, value, scheduler.wallClockMillis()))
-                .onFailure(failure -> expected.failed(key, scheduler.wallClockMillis()))
+                .onFailure(failure -> expected.failed(key, scheduler.nowMillis()))
                 .mapEmpty();
     }
 
@@ -118,6 +124,9 @@ final class ProbeClient {
         /** Shorter than the keys' TTL of ten minutes. */
         private static final long NOT_EXPIRED_MILLIS = 540_000;
 
+        private static final Pattern NEWEST_TIME = Pattern.compile("\"newest_time_ms\": ?(\\d{1,15})");
+
+        private final Map<String, Long> newestIdMillis = new HashMap<>();
         private final Map<String, Acknowledged> acknowledged = new HashMap<>();
         private final Map<String, Long> inDoubtUntil = new HashMap<>();
 
@@ -125,6 +134,19 @@ final class ProbeClient {
 
         void acknowledged(String key, long value, long now) {
             acknowledged.put(key, new Acknowledged(value, now));
+        }
+
+        void noteNewestId(String key, Reply reply) {
+            Matcher reported = NEWEST_TIME.matcher(reply.content());
+            if (reported.find()) {
+                newestIdMillis.put(key, Long.parseLong(reported.group(1)));
+            }
+        }
+
+        /** After the clocks were ahead, a key accepts only ids that follow the time that it has reported. */
+        OperationId idFor(String key, OperationId current) {
+            long millis = Math.max(current.timeMillis(), newestIdMillis.merge(key, 1L, Long::sum));
+            return OperationId.of(millis, current.high(), current.low());
         }
 
         void failed(String key, long now) {

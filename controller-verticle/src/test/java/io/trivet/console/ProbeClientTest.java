@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.data.OperationId;
 import org.junit.jupiter.api.Test;
 
 final class ProbeClientTest {
@@ -29,5 +30,14 @@ final class ProbeClientTest {
         assertTrue(expected.mayBeWritten("b", BEGIN));
         assertEquals(7, expected.minimum("a", BEGIN + MINUTE / 2), "the acknowledged value is still expected");
         assertTrue(expected.mayBeWritten("a", BEGIN + MINUTE));
+    }
+
+    @Test
+    void followsTheTimeThatAKeyHasReported() {
+        OperationId current = OperationId.of(BEGIN, 1, 2);
+        expected.noteNewestId("a", new ProbeHttpClient.Reply(false, "{\"newest_time_ms\":5000}"));
+        assertEquals(5_001, expected.idFor("a", current).timeMillis());
+        assertEquals(5_002, expected.idFor("a", current).timeMillis());
+        assertEquals(current, expected.idFor("b", current));
     }
 }
