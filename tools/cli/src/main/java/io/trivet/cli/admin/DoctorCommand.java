@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Prints the diagnosis that one node makes of the cluster. */
 @Command(
@@ -27,9 +28,18 @@ import picocli.CommandLine.Command;
 public final class DoctorCommand extends ClientCommand {
     private static final int TEXT_WIDTH = 78;
 
+    @Option(names = "--all-keys", description = "Checks the expiries of all keys.")
+    private boolean allKeys;
+
     @Override
     protected int run() {
         JsonObject diagnosis = client.admin().diagnosis().await();
+        JsonObject expiries = new ExpiryCheck(client, allKeys).run();
+        diagnosis.getJsonArray("checks").add(expiries);
+        if (diagnosis.getString("status").equals("ok")
+                && expiries.getString("status").equals("warning")) {
+            diagnosis.put("status", "warning");
+        }
         if (shared.json()) {
             streams.printJson(diagnosis);
         } else {
