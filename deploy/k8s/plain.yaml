@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "5bdb42dc-f3e7-333a-ad4f-96fde88bd7d9"
+        trivet.io/spec-hash: "7ce197f6-df09-3e4a-bb6e-6adbdd070e65"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"

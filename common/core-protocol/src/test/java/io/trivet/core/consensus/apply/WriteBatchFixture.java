@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.apply;
 
+import io.trivet.core.data.CommitInfo;
 import static io.trivet.core.consensus.replica.ConsensusFixtures.WALL_CLOCK;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -83,7 +84,7 @@ final class WriteBatchFixture {
     WriteReply commit(Operation operation) {
         WriteBatchApplier tentative = batch.tentative();
         WriteReply reply = reply(tentative.apply(operation, true));
-        batch.adopt(tentative.toRow(recorded -> false).state());
+        batch.adopt(tentative.toRow(recorded -> false).state(), CommitInfo.NONE);
         return reply;
     }
 
