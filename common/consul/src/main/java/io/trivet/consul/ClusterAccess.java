@@ -81,16 +81,19 @@ final class ClusterAccess {
     /**
      * Starts a record's TTL again if clocks that were ahead have set its expiry (S9). The leader's clock sets the new
      * expiry, so a gateway that is behind ends nothing early. After a failure, the next request tries again.
+     *
+     * @return the record as it is afterwards
      */
-    Future<Void> correctExpiry(ListedKey stored) {
+    Future<ListedKey> correctExpiry(ListedKey stored) {
         boolean isAhead = agreedTime() > 0 && stored.writtenAt() > agreedTime() + MAX_CLOCK_SKEW_MILLIS;
         if (!isAhead || stored.expiresAt() == KeyState.NEVER || !stored.key().startsWith(WatchFilter.GATEWAY_RECORDS)) {
-            return Future.succeededFuture();
+            return Future.succeededFuture(stored);
         }
         Action touch = new Action.Touch(Math.max(1, stored.expiresAt() - stored.writtenAt()));
         return write(stored.key(), touch, Precondition.ifNextVersion(stored.version() + 1))
-                .otherwiseEmpty()
-                .mapEmpty();
+                .compose(touched -> read(stored.key()))
+                .map(found -> found.orElse(stored))
+                .otherwise(stored);
     }
 
     /** Throws after the deadline, which ends all retries. */

@@ -100,8 +100,10 @@ final class SessionLookup {
         ListedKey stored = found.get();
         ConsulSession session = ConsulSession.of(stored);
         if (!session.isLive() || cluster.agreedTime() < session.endsAt()) {
-            sessions.put(stored.key(), session);
-            return cluster.correctExpiry(stored);
+            return cluster.correctExpiry(stored)
+                    .map(corrected ->
+                            sessions.put(stored.key(), corrected == stored ? session : ConsulSession.of(corrected)))
+                    .mapEmpty();
         }
         Action.Saved sameExpiry = new Action.Saved(stored.version(), stored.expiresAt());
         Action end = new Action.Put(

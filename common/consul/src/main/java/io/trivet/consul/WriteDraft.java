@@ -78,8 +78,9 @@ final class WriteDraft {
         locks.forEach(lock -> keys.add(delayKey(lock.key())));
         SessionLookup sessions = new SessionLookup(cluster);
         return sessions.readWithHolders(() -> cluster.readAll(keys), lockers, SessionLookup.UNTIL_DEADLINE)
-                .compose(read ->
-                        FutureSequence.forEach(read, cluster::correctExpiry).map(read))
+                .compose(read -> FutureSequence.forEach(
+                                read, stored -> cluster.correctExpiry(stored).mapEmpty())
+                        .map(read))
                 .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
                 .compose(result ->
                         result.map(Future::succeededFuture).orElseGet(() -> attempt(operations, locks, cluster, user)));
