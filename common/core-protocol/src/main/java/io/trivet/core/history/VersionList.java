@@ -134,11 +134,19 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
             return Optional.of(new Operation.Action.Delete());
         }
         return readable(wallClockMillis).entries.stream()
-                .filter(entry -> !entry.lacksValue() && !entry.isLock())
+                .filter(entry -> !entry.lacksValue())
                 .map(HistoryEntry::state)
-                .filter(state -> state.fencingNumber() == revert.to() && !state.isExpired(wallClockMillis))
+                .filter(state -> state.fencingNumber() == revert.to()
+                        && !state.isExpired(wallClockMillis)
+                        && !wasLockSince(revert.to()))
                 .findAny()
                 .map(VersionList::writeOf);
+    }
+
+    /** Even a released lock must not go back, because Consul's LockIndex would repeat. */
+    private boolean wasLockSince(long fencingNumber) {
+        return entries.subList(0, entries.size() - 1).stream()
+                .anyMatch(entry -> entry.isLock() && entry.state().fencingNumber() >= fencingNumber);
     }
 
     private static Operation.Action writeOf(KeyState state) {

@@ -52,6 +52,10 @@ public record KeyUndo(Optional<HistoryEntry> target, List<HistoryEntry> undone, 
         }
         Optional<HistoryEntry> target = kept == 0 ? Optional.empty() : Optional.of(entries.get(kept - 1));
         boolean timeUnclear = time.isPresent() && crossesJump(entries, kept, time.get(), now);
+        if (timeUnclear && kept == entries.size()) {
+            // The newest version only seems to be older than the time, so the key must not pass for unchanged.
+            return Optional.of(new KeyUndo(Optional.empty(), List.of(history.present()), true));
+        }
         return Optional.of(new KeyUndo(target, entries.subList(kept, entries.size()), timeUnclear))
                 .filter(undo -> !undo.undone.isEmpty());
     }
@@ -91,7 +95,6 @@ public record KeyUndo(Optional<HistoryEntry> target, List<HistoryEntry> undone, 
                 && target.filter(entry -> !entry.state().isPresent()).isPresent()) {
             return Verdict.UNCHANGED;
         } else if (Stream.concat(target.stream(), undone.stream()).anyMatch(HistoryEntry::isLock)) {
-            // Even a released lock must not go back, because Consul's LockIndex would repeat.
             return Verdict.LOCK;
         } else if (target.isEmpty()) {
             return Verdict.TRUNCATED;

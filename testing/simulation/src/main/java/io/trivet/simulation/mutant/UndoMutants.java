@@ -59,7 +59,7 @@ final class UndoMutants {
                     in("TombstonePurge").replace("!tombstone.state().history().isEmpty()", "false")),
             revertIgnores("a later change", "present().state().fencingNumber() != revert.from() ||"),
             revertIgnores("a present lock", "|| present().isLock()"),
-            revertIgnores("an earlier lock", "&& !entry.isLock()"),
+            revertIgnores("an earlier lock", "&& !wasLockSince(revert.to())"),
             revertIgnores("the expiry", "&& !state.isExpired(wallClockMillis)"),
             Mutant.of(
                     "H8: a key keeps the time of its intent",

@@ -228,6 +228,17 @@ class HistoryRecorderTest {
     }
 
     @Test
+    void aChangeWhileTheClocksWereBehindDoesNotPassForAnOldOne() {
+        long before = now - 1;
+        apply(put("1"));
+        now -= AGE / 2;
+        apply(put("2"));
+        now += AGE / 2;
+
+        assertTrue(undoTo(before).timeUnclear());
+    }
+
+    @Test
     void aChangeIsUnknownIfAWrongClockHasAgedItsVersions() {
         apply(put("1"));
         long good = now;
@@ -255,6 +266,7 @@ class HistoryRecorderTest {
         apply(new Action.Put(Bytes.EMPTY, held, Action.NO_TTL), put("free again"));
 
         assertEquals(Verdict.LOCK, undoTo(good).verdict(now));
+        assertEquals(Optional.empty(), history().writeFor(new Action.Revert(3, 1), now));
     }
 
     @Test
