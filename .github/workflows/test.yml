@@ -29,7 +29,7 @@ jobs:
           - second-jdk
           - postgres-14
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@v5
         with:
@@ -50,10 +50,10 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      # Without root, this step would be skipped.
-      - if: matrix.steps == 'full-disks'
-        run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run full-disks
-      - if: matrix.steps != 'full-disks'
+      # Without root, full disks and network cuts would be skipped.
+      - if: matrix.steps == 'full-disks' || contains(matrix.steps, 'faults')
+        run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run ${{ matrix.steps }}
+      - if: matrix.steps != 'full-disks' && !contains(matrix.steps, 'faults')
         run: SECOND_JDK=$JAVA_HOME_25_X64 BROWSER=$(command -v google-chrome) .ci/run ${{ matrix.steps }}
 
   # The step "containers" needs private engines. This job uses the runner's Docker instead.
@@ -64,7 +64,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: testing/system-tests/compose-test
+      - run: sudo testing/system-tests/compose-test
 
   clients:
     runs-on: ubuntu-24.04
