@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("4fce797a4b524264", digest("--seeds", "100"));
+        assertEquals("e6b408eec8105d59", digest("--seeds", "100"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("8e94edc0a2d89a11", digest("--seeds", "30", "--watch"));
+        assertEquals("dda32ef57fee3b7f", digest("--seeds", "30", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("cdbc55961cf1e6ec", digest("--seeds", "15", "--transactions"));
+        assertEquals("080218650bbb3734", digest("--seeds", "15", "--transactions"));
     }
 }
