@@ -57,7 +57,7 @@ final class GracefulShutdown {
 
     boolean isNeeded(int self, ClusterMap map) {
         return quorumCheck
-                .objectionToLeaving(self, map, quorumCheck.healthyOthers(self, map))
+                .lossOfQuorum(self, map, quorumCheck.healthyOthers(self, map))
                 .isPresent();
     }
 

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 
 /**
  * Decides which partitions this worker should return to their preferred leaders, after a failover or a map change.
- * It also gives away the partitions that its {@link Impairments} affect, and gives none to a worker that is impaired
- * or catching up. Every change of leader delays some requests, so only a few partitions move at a time.
+ * It also gives away the partitions that its {@link Impairments} affect, and gives none to an impaired worker. Every
+ * change of leader delays some requests, so only a few partitions move at a time.
  */
 final class PreferredLeaderRestorer {
     /**
@@ -84,13 +84,13 @@ final class PreferredLeaderRestorer {
         return map.leaderCandidates(partition)
                 .filter(worker -> worker != self && isFit(worker, partition, now))
                 .boxed()
-                .min(Comparator.comparing(worker -> isBackingOff(worker, partition, now)));
+                .min(Comparator.comparing((Integer worker) -> isBackingOff(worker, partition, now))
+                        .thenComparing(nodes::isCatchingUp));
     }
 
     private boolean isFit(int worker, int partition, long now) {
         return isStablyHealthy(worker, now)
                 && !nodes.isSlow(worker)
-                && !nodes.isCatchingUp(worker)
                 && nodes.liveWorker(worker)
                         .filter(node -> !node.impairments().affect(partition))
                         .isPresent();
@@ -104,7 +104,7 @@ final class PreferredLeaderRestorer {
         }
         return map.leaderCandidates(partition)
                 .filter(worker -> worker == preferred || map.leaderRank(worker) < map.leaderRank(self))
-                .filter(worker -> isFit(worker, partition, now))
+                .filter(worker -> isFit(worker, partition, now) && !nodes.isCatchingUp(worker))
                 .boxed()
                 .findFirst()
                 .filter(to -> !isWarmingUp(to, partition, map, now) && !isBackingOff(to, partition, now));

@@ -34,11 +34,13 @@ final class ShutdownQuorumCheck {
                 .toArray());
     }
 
-    /**
-     * Returns the reason why this worker must stay, if there is one. If all other workers are leaving or have left, the
-     * whole cluster is shutting down and no worker waits.
-     */
+    /** Returns the reason why this worker must stay, if there is one. */
     Optional<String> objectionToLeaving(int self, ClusterMap map, WorkerSet others) {
+        return lossOfQuorum(self, map, others).or(() -> objectionDuringCatchUp(self, map, others));
+    }
+
+    /** If all other workers are leaving or have left, the whole cluster is shutting down and no worker waits. */
+    Optional<String> lossOfQuorum(int self, ClusterMap map, WorkerSet others) {
         if (others(self, map).allMatch(nodes::isLeaving)) {
             return Optional.empty();
         }
@@ -46,19 +48,16 @@ final class ShutdownQuorumCheck {
                 .filter(assignment -> isNeeded(self, assignment.config(), others))
                 .count();
         boolean neededForMap = isNeeded(self, map.mapVoters(), others);
-        return partitions == 0 && !neededForMap
-                ? objectionDuringCatchUp(self, map, others)
-                : Optional.of(describe(partitions, neededForMap));
+        return partitions == 0 && !neededForMap ? Optional.empty() : Optional.of(describe(partitions, neededForMap));
     }
 
     /** A quorum with a worker that is catching up serves keys, but no lists until it has caught up. */
     private Optional<String> objectionDuringCatchUp(int self, ClusterMap map, WorkerSet others) {
         WorkerSet upToDate = WorkerSet.of(
                 others.stream().filter(other -> !nodes.isCatchingUp(other)).toArray());
-        return map.partitions().stream().anyMatch(assignment -> isNeeded(self, assignment.config(), upToDate))
-                ? Optional.of("Another worker is still catching up on missed writes, and lists would wait for it."
-                        + " This worker keeps running. Retry when 'trivet status' shows HEALTHY.")
-                : Optional.empty();
+        return lossOfQuorum(self, map, upToDate)
+                .map(loss -> "Another worker is still catching up on missed writes, and lists would wait for it."
+                        + " This worker keeps running. Retry when 'trivet status' shows HEALTHY.");
     }
 
     private static IntStream others(int self, ClusterMap map) {

@@ -79,6 +79,15 @@ final class PreferredLeaderRestorerTest {
     }
 
     @Test
+    void aWorkerThatIsCatchingUpReplacesOnlyAnImpairedLeader() {
+        here.nodeList().setFoundBehind(WorkerSet.of(0));
+        pass(2_000, 1);
+        assertEquals(List.of(), due(Set.of(0, 3)));
+        own = new Impairments(false, false, Set.of(3), DiskLevel.OK, DamageReport.NONE);
+        assertEquals(List.of(3), due(Set.of(0, 3)));
+    }
+
+    @Test
     void anImpairedWorkerGetsNoAffectedPartition() {
         ofZero = new Impairments(false, false, Set.of(0), DiskLevel.OK, DamageReport.NONE);
         pass(2_000, 1);
