@@ -18,6 +18,9 @@ final class NodeMutants {
                     "a worker gets its partitions back before it has caught up",
                     in("PreferredLeaderRestorer").remove("&& !nodes.isCatchingUp(worker)")),
             Mutant.of(
+                    "a worker gets its partitions back before its rows are settled",
+                    in("AntiEntropy").remove("hasRepairedMany = true;")),
+            Mutant.of(
                     "a controller stops maintaining the map after a failed change",
                     in("ClusterMapManager")
                             .replace(".onComplete(done -> changing = false)", ".onSuccess(done -> changing = false)")),

@@ -1,6 +1,7 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.FutureSequence;
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.routing.GatewayRequest;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** A partition's preferred leader misses thousands of writes. It must not lead again before it has all of them. */
+/** A preferred leader misses thousands of writes. It must not lead again before they are repaired and settled. */
 final class LongOutage {
     /** A restarted worker gets this partition back first. */
     private static final int PARTITION = 0;
@@ -52,7 +53,9 @@ final class LongOutage {
         if (confirmed.size() < MISSED_KEYS) {
             cluster.invariants().report("only " + confirmed.size() + " writes have succeeded without " + victim);
         }
-        for (int waited = 0; waited < RETURN_MILLIS && victimLacksRows(); waited += POLL_MILLIS) {
+        for (int waited = 0;
+                waited < RETURN_MILLIS && (victimLacksRows() || victimHasManyUnsettledRows());
+                waited += POLL_MILLIS) {
             if (healthy.process().node().view().leader(PARTITION).equals(OptionalInt.of(number))) {
                 cluster.invariants().report(victim + " leads before it has caught up");
             }
@@ -86,6 +89,14 @@ final class LongOutage {
                         .rows()
                         .row(PARTITION, key)
                         .isEmpty());
+    }
+
+    private boolean victimHasManyUnsettledRows() {
+        return victim.database()
+                .orElseThrow()
+                .rows()
+                .listKeys(PARTITION, new KeySelection.Unsettled(Bytes.EMPTY), MISSED_KEYS / 10)
+                .hasMore();
     }
 
     private void pass(long millis) {

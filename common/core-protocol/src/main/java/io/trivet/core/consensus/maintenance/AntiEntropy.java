@@ -23,6 +23,9 @@ final class AntiEntropy {
     /** A healthy replica misses a few writes too, when it answers late. */
     private static final int MANY_REPAIRS = 100;
 
+    /** The first round may get an outdated position, the second gets a current one, and the third settles it. */
+    private static final int ROUNDS_TO_SETTLE = 3;
+
     private final Leadership leadership;
     private final KeyCache cache;
     private final MissedWrites missedWrites;
@@ -31,6 +34,8 @@ final class AntiEntropy {
     private Ballot lastCompletedUnder = Ballot.NONE;
     private WorkerSet behind = WorkerSet.empty();
     private int repairedKeys;
+    private boolean hasRepairedMany;
+    private long settledAtMillis = Long.MIN_VALUE;
 
     AntiEntropy(
             Leadership leadership,
@@ -90,9 +95,23 @@ final class AntiEntropy {
                 .onFailure(cause -> behind = repair.proposer().hasEnded() ? behind : behind.with(worker))
                 .compose(available -> repairRecordedKeys(repair, worker))
                 .compose(done -> compareIfNeeded(repair, worker))
-                .onSuccess(done -> behind = needsComparison(worker) ? behind : behind.without(worker))
+                .onSuccess(done -> onRepaired(worker))
                 .compose(done ->
                         repair.hasLeftRowsInDoubt() ? Future.failedFuture(ROWS_IN_DOUBT) : Future.succeededFuture());
+    }
+
+    /** A replica stays behind while many new rows settle, because it would have to verify them all as a leader. */
+    private void onRepaired(int worker) {
+        if (needsComparison(worker) || !behind.contains(worker)) {
+            return;
+        }
+        if (hasRepairedMany) {
+            hasRepairedMany = false;
+            long roundMillis = leadership.settings().times().maintenance().settleMillis();
+            settledAtMillis = leadership.nowMillis() + ROUNDS_TO_SETTLE * roundMillis;
+        } else if (leadership.nowMillis() >= settledAtMillis) {
+            behind = behind.without(worker);
+        }
     }
 
     private Future<Void> repairRecordedKeys(KeyRepair repair, int worker) {
@@ -105,6 +124,7 @@ final class AntiEntropy {
 
     private Future<Void> repairKey(KeyRepair repair, int worker, Bytes key) {
         if (++repairedKeys == MANY_REPAIRS) {
+            hasRepairedMany = true;
             behind = behind.with(worker);
         }
         return repair.repairOrPostpone(key);

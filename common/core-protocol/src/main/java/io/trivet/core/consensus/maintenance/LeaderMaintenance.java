@@ -62,8 +62,9 @@ public final class LeaderMaintenance {
         return result;
     }
 
+    /** No replica catches up during a sync, and nobody should wait for a move that may be stuck. */
     public WorkerSet replicasBehind() {
-        return antiEntropy.behind();
+        return sync.isDue() ? WorkerSet.empty() : antiEntropy.behind();
     }
 
     public long tombstoneCount() {
