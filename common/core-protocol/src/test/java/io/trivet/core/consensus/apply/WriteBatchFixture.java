@@ -1,6 +1,5 @@
 package io.trivet.core.consensus.apply;
 
-import io.trivet.core.data.CommitInfo;
 import static io.trivet.core.consensus.replica.ConsensusFixtures.WALL_CLOCK;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
@@ -8,6 +7,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.replica.ConsensusFixtures;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
