@@ -91,7 +91,11 @@ final class LongOutage {
                         .isEmpty());
     }
 
+    /** A replica that was replaced and has moved back is exempt. Its verification compares digests, which is cheap. */
     private boolean victimHasManyUnsettledRows() {
+        if (!cluster.invariants().newestMap().orElseThrow().config(PARTITION).equals(map.config(PARTITION))) {
+            return false;
+        }
         return victim.database()
                 .orElseThrow()
                 .rows()
