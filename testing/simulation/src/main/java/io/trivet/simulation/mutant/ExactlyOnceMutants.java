@@ -2,6 +2,7 @@ package io.trivet.simulation.mutant;
 
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
+import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 
 /** Bugs in leaders and gateways that break exactly-once writes, versions or ETags. */
@@ -80,6 +81,7 @@ final class ExactlyOnceMutants {
                     in("RetrySafety").replace("!hasClientId() && openAttempts.isEmpty()", "true")),
             Mutant.of(
                     "wrong clocks stop the transactions",
+                    Scenario.INTENT_WITH_FUTURE_ID,
                     in("WriteBatchApplier").remove("tentative ? Optional.empty() :")),
             Mutant.of("a read ends as unknown", in("RetrySafety").remove("!operation.isRead() &&")));
 

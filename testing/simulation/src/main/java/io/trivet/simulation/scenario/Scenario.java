@@ -10,7 +10,13 @@ import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.SimWallClock;
@@ -51,6 +57,7 @@ public enum Scenario {
     ROW_ON_NEXT_VOTERS(VerificationScenarios::rowOnNextVoters),
     SYNC_OF_EARLIER_EPOCH(VerificationScenarios::syncOfEarlierEpoch),
     FORGOTTEN_PROMISE(Scenario::forgottenPromise),
+    INTENT_WITH_FUTURE_ID(Scenario::intentWithFutureId),
     PURGED_FUTURE_ID(Scenario::purgedFutureId),
     LATE_OWN_ROW(ListScenarios::lateOwnRow),
     EARLY_OWN_ROW(ListScenarios::earlyOwnRow),
@@ -338,6 +345,24 @@ public enum Scenario {
         Future<OperationResponse> written = cluster.worker(A).put("new", "v");
         cluster.run(50);
         return ScriptedWorker.isDone(written) ? Optional.empty() : Optional.of("a correct id was rejected as too old");
+    }
+
+    /** Wrong clocks have left the ids of a transaction's anchor a day ahead. Its other key has the right time. */
+    private static Optional<String> intentWithFutureId() {
+        ScriptedCluster cluster = new ScriptedCluster();
+        cluster.lead(A);
+        Intent.Name anchor = new Intent.Name(Bytes.utf8("anchor"), RowStamp.NONE);
+        TransactionStep claim = new TransactionStep.WriteIntent(
+                1,
+                10_000,
+                Optional.of(anchor),
+                Optional.of(new Operation.Action.Increment(1)),
+                TransactionStep.Query.NOTHING);
+        Future<OperationResponse> claimed = cluster.worker(A).execute(0, "k", claim, SimWallClock.START + 86_400_000);
+        cluster.run(50);
+        return claimed.succeeded() && claimed.result().outcome() instanceof StepReply.Observed
+                ? Optional.empty()
+                : Optional.of("a key has refused the id of its transaction");
     }
 
     private static boolean isNew(int worker) {

@@ -218,7 +218,7 @@ final class ScriptedWorker {
                 partition, key, action, SimWallClock.START + cluster.time().now());
     }
 
-    private Future<OperationResponse> execute(int partition, String key, Operation.Action action, long idMillis) {
+    Future<OperationResponse> execute(int partition, String key, Operation.Action action, long idMillis) {
         OperationId id = OperationId.of(idMillis, number, ++operations);
         Operation operation = new Operation(
                 id, Bytes.utf8(key), action, Precondition.NONE, 0, number, OperationId.NONE, Author.UNKNOWN);

@@ -84,14 +84,16 @@ final class UndoScenarios {
     Optional<String> forbiddenReverts() {
         install(1, RULE);
         run(new Action.Put(Bytes.utf8("2"), "", 1_000));
-        run(put("3", "application/octet-stream;consul-session=" + new UUID(0, 1)));
-        run(new Action.Revert(3, 1));
-        run(put("4", ""));
+        run(put("3", ""));
         cluster.run(1_000);
-        run(new Action.Revert(3, 1));
-        run(new Action.Revert(4, 2));
-        run(new Action.Revert(4, 3));
-        return expect("[=1, =2, =3, =4]");
+        run(new Action.Revert(2, 1));
+        run(new Action.Revert(3, 2));
+        run(put("4", "application/octet-stream;consul-session=" + new UUID(0, 1)));
+        run(new Action.Revert(4, 1));
+        run(put("5", ""));
+        run(new Action.Revert(5, 4));
+        run(new Action.Revert(5, 3));
+        return expect("[=1, =2, =3, =4, =5]");
     }
 
     /** H9: a transaction gets its time from a leader whose clock is ahead, and a single write follows at once. */
