@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -31,6 +32,9 @@ public record BackupLocation(BackupFolder folder, String name) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final int MAX_LABEL_LENGTH = 32;
+
+    /** This machine's clock may be behind the cluster's clocks, which date a backup. */
+    private static final Duration MAX_CLOCK_LAG = Duration.ofMinutes(10);
 
     /** The header can hold 256 KiB of users. */
     private static final int MAX_HEADER_BYTES = 512 << 10;
@@ -68,10 +72,16 @@ public record BackupLocation(BackupFolder folder, String name) {
 
     /** Returns this file, or else the folder's newest backup that was made with this prefix or without any. */
     public BackupLocation newestFile(String prefix) throws IOException {
-        return files(prefix).stream()
-                .findFirst()
-                .orElseThrow(() -> new IOException("the folder has no backup of all keys"
-                        + (prefix.isEmpty() ? "" : " or of this prefix") + ". Name a file in it"));
+        List<BackupLocation> files = files(prefix);
+        BackupLocation future = fileFor(Instant.now().plus(MAX_CLOCK_LAG), prefix);
+        if (files.isEmpty()) {
+            throw new IOException("the folder has no backup of all keys"
+                    + (prefix.isEmpty() ? "" : " or of this prefix") + ". Name a file in it");
+        } else if (files.size() > 1 && files.get(0).name.compareTo(future.name) > 0) {
+            throw new IOException(files.get(0).name + " has a date in the future, so it may not be the newest backup."
+                    + " Name a file in the folder");
+        }
+        return files.get(0);
     }
 
     /** Returns all files from which {@link #newestFile} chooses, the newest first. */
@@ -84,18 +94,18 @@ public record BackupLocation(BackupFolder folder, String name) {
     }
 
     /**
-     * Keeps this file and the cluster's newest other backups of the prefix. The backups of other clusters stay, because
+     * Keeps this file and the cluster's newest older backups of the prefix. The backups of other clusters stay, because
      * an empty cluster may have replaced the one that had the keys.
      *
-     * @param keep includes this file. It stays, and so do all newer ones, even if a wrong clock has made it look old.
+     * @param keep includes this file. Newer files stay and do not count, because a wrong clock may have dated them.
      * @param notes is told which files were deleted, and which were left alone
      */
     public void deleteOlderBackups(BackupHeader own, int keep, Consumer<String> notes) throws IOException {
         List<String> older = backups(Pattern.quote(ending(own.prefix())))
                 .filter(other -> !other.equals(name) && isOfCluster(other, own.clusterId(), notes))
-                .skip(keep - 1)
                 // Otherwise two backups that finish together could delete each other.
                 .filter(other -> other.compareTo(name) < 0)
+                .skip(keep - 1)
                 .toList();
         for (String other : older) {
             folder.delete(other);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,18 @@ class BackupLocationTest {
         assertEquals("trivet-19700101T000002Z.backup", folder().newestFile("").name());
         assertEquals(all.name(), folder().newestFile("other/").name());
         assertEquals(shop.name(), folder().newestFile("shop/").name());
+    }
+
+    @Test
+    void aBackupFromTheFutureDisplacesNoOtherBackup() throws IOException {
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        BackupLocation future = backup(new BackupHeader("ours", tomorrow, "", "1.0.0", 0));
+        assertEquals(future.name(), folder().newestFile("").name());
+        BackupLocation oldest = backup(1, "");
+        backup(2, "");
+        backup(3, "").deleteOlderBackups(header("ours", 3, ""), 2, notes::add);
+        assertEquals(List.of("Deleted " + oldest + "."), notes);
+        assertThrows(IOException.class, () -> folder().newestFile(""));
     }
 
     @Test
