@@ -1,6 +1,7 @@
 package io.trivet.consul;
 
 import io.trivet.core.FutureSequence;
+import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeySpan;
@@ -40,7 +41,6 @@ import java.util.function.Predicate;
 /** Reads and writes keys within the deadline, queues and memory of one request. It checks no permissions. */
 final class ClusterAccess {
     private static final int PAGE_KEYS = 1_000;
-    private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
     private static final Action GET = new Action.Get();
     static final ProblemException UNAVAILABLE = new ProblemException(
             ProblemType.UNAVAILABLE, "Keys are busy or unavailable. Nothing was changed. Retry it.");
@@ -85,7 +85,7 @@ final class ClusterAccess {
      * @return the record as it is afterwards
      */
     Future<ListedKey> correctExpiry(ListedKey stored) {
-        boolean isAhead = agreedTime() > 0 && stored.writtenAt() > agreedTime() + MAX_CLOCK_SKEW_MILLIS;
+        boolean isAhead = agreedTime() > 0 && stored.writtenAt() > agreedTime() + Scheduler.MAX_CLOCK_SKEW_MILLIS;
         if (!isAhead || stored.expiresAt() == KeyState.NEVER || !stored.key().startsWith(WatchFilter.GATEWAY_RECORDS)) {
             return Future.succeededFuture(stored);
         }

@@ -5,6 +5,9 @@ import io.vertx.core.Promise;
 
 /** The clocks and timers of an event loop. The simulation replaces them, and no safety rule depends on them. */
 public interface Scheduler {
+    /** A generous bound on the difference between two wall clocks. A time further ahead comes from a wrong clock. */
+    long MAX_CLOCK_SKEW_MILLIS = 60_000;
+
     /** Returns the time of a monotonic clock. */
     long nowMillis();
 

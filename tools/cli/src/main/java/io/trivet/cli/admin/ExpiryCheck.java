@@ -5,6 +5,7 @@ import io.trivet.api.KeyValue;
 import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
 import io.trivet.client.TrivetClient;
+import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.lock.LockCodec;
@@ -25,7 +26,6 @@ final class ExpiryCheck {
     private static final int QUICK_PAGES = 10;
     private static final int MAX_FINDINGS = 20;
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
     private static final String WHY = "It was set while the clocks were ahead, unless this machine's clock is behind.";
 
     private final TrivetClient client;
@@ -109,7 +109,7 @@ final class ExpiryCheck {
     }
 
     private static boolean isAhead(Instant time) {
-        return time.isAfter(Instant.now().plus(MAX_CLOCK_SKEW));
+        return time.isAfter(Instant.now().plusMillis(Scheduler.MAX_CLOCK_SKEW_MILLIS));
     }
 
     private void report(String subject, Instant expiry, String fix) {
