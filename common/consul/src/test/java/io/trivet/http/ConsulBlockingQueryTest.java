@@ -85,6 +85,17 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         return FakeAdminCluster.MAP.partitionOf(key.array());
     }
 
+    /** S9 */
+    @Test
+    void aHolderFromClocksThatWereAheadWakesAQueryAtItsCorrectedExpiry() {
+        server.workers.clockAhead.set(86_400_000);
+        hold("k", "delete", 0);
+        String target = "kv/k?wait=1m&index=" + index(get("kv/k"));
+        server.workers.clockAhead.set(0);
+        server.workers.onChange = key -> server.workers.clockAhead.set(199_300);
+        answer(send("GET", target, "")).is(404);
+    }
+
     @Test
     void aDueHolderAndAnExpiryWakeAQueryAtASlowGateway() {
         server.gatewayAheadMillis = -3_600_000;

@@ -149,6 +149,8 @@ class LastReleaseIT {
                 operator.expect(200, w1, "POST /v1/locks/held?lease=1d").json().getString("lease_id");
         features = new NewFeatures(operator, w1, new NodeUnderTest("w1", w1.port() + CONSUL_PORT_OFFSET));
         features.prepare();
+        eu.client().admin().keepHistory("versions/", 10, Duration.ofDays(1)).await();
+        eu.client().put("versions/a", "1").await();
     }
 
     private void startLoad() {
@@ -187,6 +189,8 @@ class LastReleaseIT {
         for (NodeUnderTest node : cluster.nodes()) {
             operator.expect(409, node, "POST /v1/locks/held");
             operator.expect(200, node, "PUT /v1/locks/held?lease_id=" + heldLease);
+            // The last release cannot read the size of a history in an upgraded worker's page.
+            operator.expect(200, node, "GET /v1/kv?prefix=versions/&deleted=true");
         }
         keyLoad.awaitReportedBy(
                 "the view",
