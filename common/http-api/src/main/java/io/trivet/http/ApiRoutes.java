@@ -156,7 +156,7 @@ final class ApiRoutes {
         data(GET, "/v1/kv", keys::list, LIST_PARAMETERS);
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "start", "end", "after", "timeout");
-        data(GET, "/v1/count", prefixes::count, "prefix", "start", "end", "after", "timeout");
+        data(GET, "/v1/count", prefixes::count, "prefix", "start", "end", "after", "histories", "timeout");
         data(POST, "/v1/batch", settings.sizes().batch(), new BatchEndpoint(service, parser, homes), "timeout");
         data(POST, "/v1/txn", settings.sizes().batch(), transactions, "timeout");
         Endpoint watch = new WatchEndpoint(watchService, backend.cluster(), scheduler, memory);

@@ -17,7 +17,11 @@ import io.trivet.client.TrivetClient;
 import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.WithTrivet;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -212,12 +216,17 @@ class CliUndoIT {
     }
 
     @Test
-    void usageCountsTheHistoriesOfPresentAndDeletedKeys() {
+    void usageCountsTheHistoriesOfPresentAndDeletedKeys() throws IOException {
         putMany(2, "x".repeat(10_000));
         trivet("txn put ~/0 small delete ~/1").exits(0);
         JsonObject usage = trivet("usage ~/ -o json").json();
         assertEquals(2, usage.getInteger("keys"));
         assertEquals(20_500, usage.getInteger("bytes"), 500);
+        URI count = URI.create(cluster.url("w1") + "/v1/count?histories=true&prefix=" + prefix);
+        try (InputStream body = count.toURL().openStream()) {
+            JsonObject counted = new JsonObject(Buffer.buffer(body.readAllBytes()));
+            assertEquals(JsonObject.of("count", 2, "bytes", usage.getInteger("bytes")), counted);
+        }
     }
 
     @Test

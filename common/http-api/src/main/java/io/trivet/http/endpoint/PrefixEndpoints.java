@@ -48,9 +48,13 @@ public final class PrefixEndpoints {
     }
 
     public Future<ApiResponse> count(ApiRequest request) {
-        Walk walk = new Walk(request, Long.MAX_VALUE);
-        return walk.run(
-                () -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> Future.succeededFuture(true));
+        KeySpan span = ListParameters.span(request.query());
+        boolean withHistories = ListParameters.flag(request.query(), "histories");
+        Walk walk = new Walk(request, withHistories ? span.andDeletedKeys() : span, Long.MAX_VALUE);
+        return walk.run(() -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> {
+            walk.bytes += item.historyBytes() + (item.isDeleted() ? 0 : item.key().length() + item.size());
+            return Future.succeededFuture(!item.isDeleted());
+        });
     }
 
     public Future<ApiResponse> delete(ApiRequest request) {
@@ -61,7 +65,7 @@ public final class PrefixEndpoints {
                 .orElseThrow(
                         () -> malformedParameter("'prefix' is required, and must not be empty. Nothing was changed.")));
         request.caller().require(prefix, new Action.Delete());
-        Walk walk = new Walk(request, MAX_DELETED_KEYS);
+        Walk walk = new Walk(request, ListParameters.span(request.query()), MAX_DELETED_KEYS);
         List<Bytes> bounds = List.of(walk.span.start(), walk.span.end());
         if (bounds.stream().anyMatch(bound -> !bound.isEmpty() && !bound.startsWith(prefix))) {
             throw malformedParameter(
@@ -108,9 +112,9 @@ public final class PrefixEndpoints {
         private long bytes;
         private boolean mayHaveDeleted;
 
-        Walk(ApiRequest request, long maxKeys) {
+        Walk(ApiRequest request, KeySpan span, long maxKeys) {
             this.request = request;
-            this.span = ListParameters.span(request.query());
+            this.span = span;
             this.maxKeys = maxKeys;
             this.lastKey =
                     ListParameters.of(request.query(), PAGE_KEYS, PAGE_KEYS).after();
@@ -158,7 +162,6 @@ public final class PrefixEndpoints {
             List<Future<Boolean>> started = new ArrayList<>();
             while (!listed.isEmpty() && started.size() < KEYS_AT_A_TIME) {
                 lastKey = listed.element().key();
-                bytes += lastKey.length() + listed.element().size();
                 started.add(action.apply(listed.remove()).onSuccess(counts -> {
                     if (counts) {
                         counted++;

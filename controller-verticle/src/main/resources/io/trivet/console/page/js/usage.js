@@ -24,7 +24,7 @@ export function usage(store, form, root) {
     stop.hidden = false;
     show(list);
     setText(note, "Measuring …");
-    const outcome = await addUp(prefix, run.signal, draw).then((total) => `In total: ${describe(total)}, without replicas and indexes.`,
+    const outcome = await addUp(prefix, run.signal, draw).then((total) => `In total: ${describe(total)}, with histories, but without replicas and indexes.`,
       (failure) => `The result is incomplete. ${run.signal.aborted ? "You have stopped the measurement." : failure.message}`);
     if (run === running) {
       stop.hidden = true;
@@ -62,12 +62,14 @@ async function addUp(prefix, signal, onProgress) {
     largest = [...new Set([...largest, entry])].sort((a, b) => b.bytes - a.bytes).slice(0, ROWS);
   }
 
-  for await (const page of pages("/v1/kv", { ...(prefix && { prefix }), delimiter: "/", limit: PAGE_SIZE }, signal)) {
-    page.keys.forEach(({ key, size }) => add({ name: key }, 1, new TextEncoder().encode(key).length + size));
+  for await (const page of pages("/v1/kv", { ...(prefix && { prefix }), delimiter: "/", deleted: true, limit: PAGE_SIZE }, signal)) {
+    const histories = new Map(Object.entries(page.history_bytes ?? {}));
+    page.keys.forEach(({ key, size }) => add({ name: key }, 1, new TextEncoder().encode(key).length + size + (histories.get(key) ?? 0)));
+    page.deleted?.forEach((key) => add({ name: key }, 0, histories.get(key) ?? 0));
     onProgress(largest, total);
     for (const name of page.folders ?? []) {
       const folder = { name, isFolder: true };
-      for await (const { count, bytes } of pages("/v1/count", { prefix: name }, signal)) {
+      for await (const { count, bytes } of pages("/v1/count", { prefix: name, histories: true }, signal)) {
         add(folder, count, bytes);
         onProgress(largest, total);
       }
