@@ -379,6 +379,10 @@ paths:
         - $ref: '#/components/parameters/Start'
         - $ref: '#/components/parameters/End'
         - $ref: '#/components/parameters/After'
+        - name: histories
+          in: query
+          description: Add the histories to `bytes`, also those of deleted keys
+          schema: { type: boolean, default: false }
         - $ref: '#/components/parameters/Timeout'
       responses:
         '200':
@@ -2671,6 +2675,7 @@ components:
         to: { type: string, format: date-time }
         next: { $ref: '#/components/schemas/Next' }
         skipped: { type: integer, description: 'The number of steps on this page with `skip` or `unknown`. These keys have changed, and will not be undone.' }
+        time_unclear: { type: boolean, description: 'The clocks have jumped, so the plan may lack changes, or take back too many' }
         steps:
           type: array
           items:

@@ -46,6 +46,8 @@ final class HttpTestServer implements AutoCloseable {
     /** The gateway's wall clock is this far ahead of the workers' clock. */
     volatile long gatewayAheadMillis;
 
+    final NodeClock clock = new NodeClock(() -> workers.wallClock() + gatewayAheadMillis, workers::wallClock);
+
     /** The size of the kernel's buffer for each new connection. */
     volatile OptionalInt sendBufferBytes = OptionalInt.empty();
 
@@ -111,7 +113,6 @@ final class HttpTestServer implements AutoCloseable {
                 new Random(1)::nextLong,
                 workers);
         gateway.updateMap(FakeAdminCluster.MAP);
-        NodeClock clock = new NodeClock(() -> workers.wallClock() + gatewayAheadMillis, workers::wallClock);
         clock.onCompared(0, false);
         Backend all = new Backend(
                 gateway::submit,

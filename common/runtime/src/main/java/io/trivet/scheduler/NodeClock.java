@@ -1,5 +1,6 @@
 package io.trivet.scheduler;
 
+import io.trivet.core.history.VersionList;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -13,6 +14,7 @@ public final class NodeClock {
     /** The node follows smaller jumps at once. They fit into the margin of a lock with the default lease. */
     public static final long TOLERANCE_MILLIS = 1_000;
 
+    private final ClockJumps jumps = new ClockJumps();
     private final LongSupplier system;
     private final LongSupplier monotonic;
     private volatile OptionalLong agreedOrigin = OptionalLong.empty();
@@ -68,8 +70,18 @@ public final class NodeClock {
         return agreedOrigin.isPresent() && errorMillis() == 0;
     }
 
+    public ClockJumps jumps() {
+        return jumps;
+    }
+
     /** @param origin the agreed time minus the time of the monotonic clock */
     public void onCompared(long origin, boolean systemClockIsWrong) {
+        long now = monotonic.getAsLong();
+        if (agreedOrigin.isEmpty()) {
+            jumps.onFirstAgreement(origin + now);
+        } else if (Math.abs(origin - agreedOrigin.getAsLong()) > VersionList.MAX_SKEW_MILLIS) {
+            jumps.onJump(agreedOrigin.getAsLong() + now, origin + now);
+        }
         agreedOrigin = OptionalLong.of(origin);
         outvoted = systemClockIsWrong;
     }

@@ -49,17 +49,19 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
     }
 
     /** Later pages use the absolute time of the first page, because a duration would move on. */
-    Future<UndoPlan> plan(String key, boolean isPrefix, String to, String after, List<JsonObject> found) {
+    Future<UndoPlan> plan(String key, boolean isPrefix, String to, String after, List<JsonObject> pages) {
         RequestUri uri = new RequestUri("/v1/undo").with(isPrefix ? "prefix" : "key", key);
         return read("plan-undo", uri.with("to", to).with("after", after)).compose(page -> {
-            found.addAll(LockRequests.each(page, "steps", step -> step));
+            pages.add(page);
             return page.containsKey("next")
-                    ? plan(key, isPrefix, page.getString("to"), page.getString("next"), found)
-                    : Future.succeededFuture(planOf(page.getInstant("to"), found));
+                    ? plan(key, isPrefix, page.getString("to"), page.getString("next"), pages)
+                    : Future.succeededFuture(planOf(page.getInstant("to"), pages));
         });
     }
 
-    private static UndoPlan planOf(Instant to, List<JsonObject> found) {
+    private static UndoPlan planOf(Instant to, List<JsonObject> pages) {
+        List<JsonObject> found = new ArrayList<>();
+        pages.forEach(page -> found.addAll(LockRequests.each(page, "steps", step -> step)));
         List<UndoPlan.Step> steps = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         List<String> obstacles = new ArrayList<>();
@@ -93,6 +95,9 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
                         .formatted(transaction.getInteger("writes"), keys.size(), keys.get(0)));
             }
         });
+        if (pages.stream().anyMatch(page -> page.getBoolean("time_unclear", false))) {
+            obstacles.add("The clocks have jumped, so the plan may lack changes, or take back too many.");
+        }
         warnings.addAll(obstacles);
         boolean atomic = steps.stream().filter(UndoPlan.Step::isWrite).count() <= MAX_TRANSACTION_WRITES;
         return new UndoPlan(

@@ -133,6 +133,8 @@ public final class HistoryEndpoints {
                     steps.values().stream().filter(HistoryJson::isSkipped).count());
             // The check comes last, because versions may have aged during the reads.
             time.ifPresent(millis -> json.put("to", requireKept(millis, rule)));
+            // The steps cannot show every wrong time, because that time can hide a change altogether.
+            time.filter(service::haveClocksJumpedSince).ifPresent(millis -> json.put("time_unclear", true));
             next.ifPresent(token -> json.put("next", token));
             return ApiResponse.json(200, json);
         });

@@ -104,6 +104,10 @@ public final class KeyValueService {
         return backend.clock().millis();
     }
 
+    public boolean haveClocksJumpedSince(long millis) {
+        return backend.clock().jumps().affect(millis, wallClock());
+    }
+
     public WriteOptions writeOptions(ApiRequest request) {
         return new WriteOptions(
                 request.caller(),
