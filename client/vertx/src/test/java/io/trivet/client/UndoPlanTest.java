@@ -12,10 +12,8 @@ class UndoPlanTest extends ScriptedClientFixture {
     /** The pages can come from different nodes, and a restarted node has forgotten the jump. */
     @Test
     void anUndoNeedsForceIfOnePageReportsAJumpOfTheClocks() {
-        TrivetClient client = clientOf(node(
-                ScriptedNode.status(200, """
-                        {"steps": [], "to": "2030-01-31T12:00:00Z", "time_unclear": true, "next": "YQ"}"""),
-                ScriptedNode.status(200, """
+        TrivetClient client = clientOf(node(ScriptedNode.status(200, """
+                        {"steps": [], "to": "2030-01-31T12:00:00Z", "time_unclear": true, "next": "YQ"}"""), ScriptedNode.status(200, """
                         {"steps": [], "to": "2030-01-31T12:00:00Z"}""")));
         UndoPlan plan = client.planUndo("a", true, "10m").await();
 

@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.auth.SampleUsers;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Operation;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.fixture.Waits;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -92,7 +95,14 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         hold("k", "delete", 0);
         String target = "kv/k?wait=1m&index=" + index(get("kv/k"));
         server.workers.clockAhead.set(0);
-        server.workers.onChange = key -> server.workers.clockAhead.set(199_300);
+        AtomicBoolean corrected = new AtomicBoolean();
+        server.workers.gate = operation -> {
+            // Most of the session's new period passes between the correction and the next read.
+            if (corrected.getAndSet(operation.action() instanceof Operation.Action.Touch)) {
+                server.workers.clockAhead.set(199_300);
+            }
+            return Future.succeededFuture();
+        };
         answer(send("GET", target, "")).is(404);
     }
 
