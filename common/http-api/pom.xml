@@ -25,6 +25,12 @@
       <artifactId>trivet-security</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The server and the clients judge the state of the cluster with the same code. -->
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>

@@ -8,6 +8,7 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Node;
 import io.trivet.http.backend.NodeStatus.Role;
+import io.trivet.http.endpoint.ClusterEndpoints;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -37,6 +38,7 @@ final class ClusterStateJson {
         cluster.activeController().ifPresent(name -> json.put("active_controller", name));
         cluster.map()
                 .ifPresent(map -> json.put("id", map.clusterId().toString())
+                        .put("verdict", ClusterEndpoints.verdict(cluster, map, progress))
                         .put("map_version", map.version())
                         .put("replicas", map.replicationFactor()));
         return json;
@@ -60,7 +62,7 @@ final class ClusterStateJson {
                 .put("url", node.node().url())
                 .put("version", node.node().release().name());
         if (node.role() == Role.WORKER) {
-            json.put("stage", node.stage().name().toLowerCase(Locale.ROOT))
+            json.put("state", node.state().name().toLowerCase(Locale.ROOT))
                     .put("database", node.stats().database())
                     .put("commit_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS)
                     .put("keys", node.stats().keys())
@@ -68,15 +70,6 @@ final class ClusterStateJson {
                     .put("keys_to_repair", node.stats().keysToRepair());
             if (node.disk() != DiskLevel.OK) {
                 json.put("disk", node.disk().label());
-            }
-            if (!node.impairment().isEmpty()) {
-                json.put("impairment", node.impairment());
-            }
-            if (node.damage().needsOperator()) {
-                String name = node.node().name();
-                json.put(
-                        "damage",
-                        node.damage().describe(name) + " " + node.damage().advice(name));
             }
             workerInMap(node.node())
                     .ifPresent(worker -> json.put("number", worker.number()).put("membership", membership(worker)));

@@ -1,10 +1,10 @@
 package io.trivet.console;
 
+import io.trivet.api.ClusterStatus.NodeState;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Role;
-import io.trivet.http.backend.NodeStatus.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,14 +73,14 @@ final class EventDetector {
     private void checkDatabase(NodeStatus node, Map<String, Long> failedDatabases) {
         String name = node.node().name();
         NodeStatus earlier = before.nodes().getOrDefault(name, node);
-        if (node.isLiveWorkerIn(Stage.DATABASE_FAILED)) {
-            long graceMillis = earlier.isLiveWorkerIn(Stage.SERVING) ? 0 : DATABASE_START_MILLIS;
+        if (node.state() == NodeState.NO_DATABASE) {
+            long graceMillis = earlier.state() == NodeState.SERVING ? 0 : DATABASE_START_MILLIS;
             failedDatabases.putIfAbsent(name, now.at() + graceMillis);
             if (failedDatabases.get(name) <= now.at()) {
                 failedDatabases.put(name, REPORTED);
                 add(Kind.FAILURE, name, "The database of " + name + " does not answer. Its partitions fail over.");
             }
-        } else if (node.isLiveWorkerIn(Stage.SERVING) && REPORTED.equals(failedDatabases.remove(name))) {
+        } else if (node.state() == NodeState.SERVING && REPORTED.equals(failedDatabases.remove(name))) {
             add(Kind.RECOVERY, name, "The database of " + name + " answers again.");
         } else if (!REPORTED.equals(failedDatabases.get(name))) {
             // The next process of this worker gets the full time to start.

@@ -1,9 +1,9 @@
 package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.ClusterVerdict;
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
@@ -71,25 +71,26 @@ final class ClusterStateJsonTest {
         DamageReport damage = new DamageReport(2, 1, 0);
         NodeStatus status = new NodeStatus(
                 node, Role.WORKER, NodeHealth.UP, 0, Stats.UNKNOWN, false, false, "slow", DiskLevel.OK, damage);
-        JsonObject json =
-                new ClusterStateJson(new SingleNodeCluster(status)).nodes().getJsonObject(0);
-        assertEquals("slow", json.getString("impairment"));
-        assertTrue(json.getString("damage").endsWith("Run 'trivet refill' on w1."), json::encode);
-        assertNull(nodeJson(OptionalInt.of(1), Stats.OK).getString("damage"));
+        JsonObject json = new ClusterStateJson(new SingleNodeCluster(status)).cluster();
+        ClusterVerdict verdict = ClusterVerdict.of(new JsonObject(json.encode()).getMap());
+        assertEquals("damaged", verdict.health());
+        assertEquals("avoids leading, because slow", verdict.findings().get(0).summary());
+        assertEquals(List.of("w1"), verdict.damagedWorkers());
+        assertTrue(verdict.findings().get(1).detail().endsWith("Run 'trivet refill' on w1."), json::encode);
     }
 
     @Test
     void aRestartingWorkerKeepsItsNumber() {
         JsonObject starting = nodeJson(OptionalInt.empty(), "waiting for the lineage check");
-        assertEquals("starting", starting.getString("stage"));
+        assertEquals("starting", starting.getString("state"));
         assertEquals(1, starting.getInteger("number"));
     }
 
     @Test
     void distinguishesAShutdownFromADatabaseFailure() {
-        assertEquals("stopping", nodeJson(OptionalInt.of(1), Stats.LEAVING).getString("stage"));
+        assertEquals("left", nodeJson(OptionalInt.of(1), Stats.LEAVING).getString("state"));
         assertEquals(
-                "database_failed",
-                nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("stage"));
+                "no_database",
+                nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("state"));
     }
 }

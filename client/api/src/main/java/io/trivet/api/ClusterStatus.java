@@ -51,7 +51,34 @@ public record ClusterStatus(
             Storage storage) {
         /** Returns whether the node is up and has not left. A worker must also be able to use its database. */
         public boolean isServing() {
-            return status.equals("UP") && !hasLeft && (!isWorker || storage.database.equals("ok"));
+            return state() == NodeState.SERVING;
+        }
+
+        /** Returns whether the node serves, or else why not. */
+        public NodeState state() {
+            return NodeState.of(status, hasLeft, isWorker, storage.number >= 0, storage.database);
+        }
+    }
+
+    /** Says whether a node serves, or else why not. */
+    public enum NodeState {
+        SERVING,
+        SUSPECT,
+        DOWN,
+        LEFT,
+        STARTING,
+        NO_DATABASE;
+
+        /** Judges the facts of a {@link Node}. The server uses this method too. */
+        public static NodeState of(String status, boolean hasLeft, boolean isWorker, boolean hasNumber, String database) {
+            if (!status.equals("UP")) {
+                return status.equals("SUSPECT") ? SUSPECT : DOWN;
+            } else if (hasLeft) {
+                return LEFT;
+            } else if (!isWorker || hasNumber && database.equals("ok")) {
+                return SERVING;
+            }
+            return hasNumber ? NO_DATABASE : STARTING;
         }
     }
 
@@ -63,7 +90,7 @@ public record ClusterStatus(
 
     /** Reads the JSON, with maps and lists for its objects and arrays. Unknown fields are ignored. */
     public static ClusterStatus of(Map<String, ?> json) {
-        if (!(json.get("nodes") instanceof List<?> nodes)) {
+        if (!(json.get("nodes") instanceof List)) {
             throw new IllegalArgumentException("The status of the cluster lacks the field 'nodes'.");
         }
         Fields cluster = new Fields(json);
@@ -86,7 +113,7 @@ public record ClusterStatus(
                 cluster.count("replicas"),
                 partitions,
                 new Upgrade(cluster.count("cluster_version"), json.containsKey("upgrade"), obstacle),
-                nodes.stream().map(Fields::new).map(ClusterStatus::node).toList());
+                cluster.objects("nodes").stream().map(ClusterStatus::node).toList());
     }
 
     private static Node node(Fields node) {
@@ -100,14 +127,13 @@ public record ClusterStatus(
                 node.text("membership"),
                 node.text("database"),
                 node.count("replicas"),
-                node.find("map_voter", Boolean.class).orElse(false));
-        boolean hasLeft = node.find("leaving", Boolean.class).orElse(false);
+                node.flag("map_voter"));
         boolean isWorker = node.text("role").equals("worker");
         return new Node(
                 node.text("name"),
                 isWorker,
                 node.text("status"),
-                hasLeft,
+                node.flag("leaving"),
                 node.text("url"),
                 node.text("zone"),
                 versions,
@@ -126,13 +152,22 @@ public record ClusterStatus(
                 .max(Comparator.comparingInt(worker -> worker.storage.number));
     }
 
-    private record Fields(Object json) {
+    record Fields(Object json) {
         <T> Optional<T> find(String name, Class<T> type) {
             return json instanceof Map<?, ?> map ? Optional.ofNullable(type.cast(map.get(name))) : Optional.empty();
         }
 
         String text(String name) {
             return find(name, String.class).orElse("");
+        }
+
+        boolean flag(String name) {
+            return find(name, Boolean.class).orElse(false);
+        }
+
+        List<Fields> objects(String name) {
+            List<?> items = find(name, List.class).orElse(List.of());
+            return items.stream().map(Fields::new).toList();
         }
 
         Number number(String name) {

@@ -3098,6 +3098,25 @@ components:
         - answered_by
         - nodes
       properties:
+        verdict:
+          type: object
+          description: The meaning of the other fields, as `trivet status` shows it. A later release may add values for the texts.
+          required: [health, under_replicated, findings]
+          properties:
+            health: { type: string, description: '`healthy`, `degraded`, `damaged` or `unavailable`' }
+            under_replicated: { type: integer, description: 'Unlike the number in `progress`, this includes an estimate for workers that are starting' }
+            findings:
+              type: array
+              description: The problems of the nodes that are not down
+              items:
+                type: object
+                required: [node, kind, needs_operator, summary, detail]
+                properties:
+                  node: { type: string }
+                  kind: { type: string, description: '`impairment`, `disk` or `damage`' }
+                  needs_operator: { type: boolean, description: Whether it makes requests fail or endangers data until somebody acts }
+                  summary: { type: string, description: 'A text that follows the name of the node, such as "is low on disk space"' }
+                  detail: { type: string, description: 'The next step, or an empty text' }
         cluster_id: { type: string, format: uuid }
         map_version: { type: integer }
         replicas: { type: integer, description: The configured number of replicas per partition }

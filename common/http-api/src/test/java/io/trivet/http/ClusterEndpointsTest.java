@@ -3,8 +3,10 @@ package io.trivet.http;
 import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.ClusterVerdict;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.json.JsonArray;
@@ -60,6 +62,17 @@ class ClusterEndpointsTest {
         SERVER.cluster.withoutDatabase = Set.of(1);
         JsonObject counts = json("/v1/cluster").getJsonObject("workers");
         assertEquals(JsonObject.of("up", 3, "suspect", 0, "down", 1, "serving", 2), counts);
+    }
+
+    @Test
+    void aClientReachesTheSameVerdictFromTheOtherFields() {
+        SERVER.cluster.withoutDatabase = Set.of(1);
+        JsonObject cluster = json("/v1/cluster");
+        ClusterVerdict sent = ClusterVerdict.of(cluster.getMap());
+        assertEquals("degraded", sent.health());
+
+        assertNotNull(cluster.remove("verdict"));
+        assertEquals(sent, ClusterVerdict.of(cluster.getMap()));
     }
 
     @Test

@@ -17,7 +17,7 @@ record ConsoleScreen(Page page) {
 
     private static final Path PICTURES = Path.of("target", "pictures");
     private static final Pattern HEALTHY = Pattern.compile("^(The cluster is healthy|Requests are slow"
-            + "|The disk is nearly full|\\w+ (is slow|has a slow disk|avoids leading))");
+            + "|\\w+ (is low on disk space|is slow|has a slow disk|avoids leading))");
 
     void showView(String view) {
         page.click("nav a[href='#" + view + "']");

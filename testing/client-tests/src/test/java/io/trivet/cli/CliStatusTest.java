@@ -69,6 +69,8 @@ class CliStatusTest {
         DEGRADED | 8 | "number": 1, "leaving": true, "database": "shutting down", "replicas": 8
         DEGRADED | 4 | "number": 1, "database": "refused", "replicas": 1
         HEALTHY  | 4 | "number": 1, "leaving": true, "database": "shutting down", "replicas": 0
+        DEGRADED | 4 | "number": 1, "database": "refused", "replicas": 0, "map_voter": true
+        DAMAGED  | 8 | "number": 1, "database": "ok", "replicas": 8, "damage": {"keys_in_doubt": 1}
         DEGRADED | 8 | "version": "a worker that restarts"
         HEALTHY  | 4 | "version": "a new worker"
         DEGRADED | 8 | "number": 1, "database": "ok", "replicas": 8, "catching_up": true, "impairment": "a reason"
@@ -79,6 +81,16 @@ class CliStatusTest {
                  {"name": "w1", "role": "worker", "status": "UP", "number": 0, "database": "ok", "replicas": 8},
                  {"name": "w2", "role": "worker", "status": "UP", %s}]}""".formatted(partitions, second));
         assertEquals(expected, run("status").out().split("\\s+")[1]);
+    }
+
+    @Test
+    void showsTheVerdictOfTheServerInsteadOfJudging() {
+        answers.put("/v1/cluster", """
+                {"verdict": {"health": "later", "findings": [{"node": "w1", "summary": "has a new problem"}]},
+                 "nodes": [{"name": "w1", "role": "worker", "status": "UP", "number": 0, "database": "ok"}]}""");
+        String text = run("status").out();
+        assertTrue(text.startsWith("Data        LATER\n"), text);
+        assertTrue(text.contains("Node w1     has a new problem\n"), text);
     }
 
     @Test

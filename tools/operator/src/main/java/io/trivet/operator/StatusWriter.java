@@ -2,6 +2,7 @@ package io.trivet.operator;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.trivet.api.ClusterVerdict;
 import io.trivet.operator.ClusterResource.Status;
 import io.trivet.operator.manifest.DesiredCluster;
 import io.trivet.operator.plan.ClusterReport;
@@ -142,6 +143,11 @@ final class StatusWriter {
                 .ifPresent(outage -> problems.add(
                         outage + " That can lose data, so the operator leaves it to you. See docs/how-to/recover.md."));
         seen.pods().stream().flatMap(pod -> problemOf(pod).stream()).limit(3).forEach(problems::add);
+        seen.report().stream()
+                .flatMap(report -> report.verdict().findings().stream())
+                .filter(ClusterVerdict.Finding::needsOperator)
+                .limit(3)
+                .forEach(found -> problems.add(found.node() + " " + found.summary() + ". " + found.detail()));
         boolean overdue = previous.conditions().stream()
                 .filter(old ->
                         old.getType().equals("Progressing") && old.getReason().equals(step.reason()))

@@ -1,5 +1,6 @@
 package io.trivet.http.backend;
 
+import io.trivet.api.ClusterStatus.NodeState;
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.ClusterMap;
@@ -66,25 +67,8 @@ public record NodeStatus(
         return stats.database.equals(Stats.OK);
     }
 
-    /** Returns the stage of a worker at its last heartbeat. */
-    public Stage stage() {
-        if (node.number.isEmpty()) {
-            return Stage.STARTING;
-        } else if (isLeaving()) {
-            return Stage.STOPPING;
-        }
-        return reportsNoProblem() ? Stage.SERVING : Stage.DATABASE_FAILED;
-    }
-
-    public boolean isLiveWorkerIn(Stage stage) {
-        return role == Role.WORKER && health == NodeHealth.UP && stage() == stage;
-    }
-
-    public enum Stage {
-        STARTING,
-        SERVING,
-        DATABASE_FAILED,
-        STOPPING
+    public NodeState state() {
+        return NodeState.of(health.name(), isLeaving(), role == Role.WORKER, node.number.isPresent(), stats.database);
     }
 
     public enum Role {

@@ -1,7 +1,9 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.api.ClusterVerdict;
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.planning.UpgradePlanner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
@@ -18,6 +20,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -42,7 +45,9 @@ public final class ClusterEndpoints {
         long led = IntStream.range(0, partitions)
                 .filter(partition -> cluster.leader(partition).isPresent() && !health.isUnavailable(partition))
                 .count();
+        RebalanceProgress progress = cluster.progress(health);
         JsonObject json = new JsonObject()
+                .put("verdict", verdict(cluster, map, progress))
                 .put("cluster_id", map.clusterId().toString())
                 .put("cluster_version", map.clusterVersion())
                 .put("map_version", map.version())
@@ -50,7 +55,7 @@ public final class ClusterEndpoints {
                 .put("partitions", partitions)
                 .put("partitions_led", led)
                 .put("partitions_moving", ClusterSummary.movingCount(map))
-                .put("progress", rebalance.toJson(cluster.progress(health)))
+                .put("progress", rebalance.toJson(progress))
                 .put("workers", ClusterSummary.workersByHealth(cluster))
                 .put("answered_by", cluster.self().node().name())
                 .put("nodes", toJsonArray(cluster.nodes()));
@@ -68,13 +73,29 @@ public final class ClusterEndpoints {
         return ApiResponse.json(200, json);
     }
 
+    /** Judges the encoded facts, so that a client reaches the same verdict for a server that sends only the facts. */
+    public static JsonObject verdict(ClusterInfo cluster, ClusterMap map, RebalanceProgress progress) {
+        ClusterVerdict verdict = ClusterVerdict.of(Map.of(
+                "partitions", map.partitions().size(),
+                "replicas", map.replicationFactor(),
+                "progress", Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
+                "nodes", cluster.nodes().stream().map(node -> toJson(node, cluster).getMap()).toList()));
+        List<JsonObject> findings = verdict.findings().stream()
+                .map(finding -> JsonObject.of("node", finding.node(), "kind", finding.kind())
+                        .put("needs_operator", finding.needsOperator())
+                        .put("summary", finding.summary())
+                        .put("detail", finding.detail()))
+                .toList();
+        return JsonObject.of("health", verdict.health(), "under_replicated", verdict.underReplicated(), "findings", findings);
+    }
+
     public ApiResponse workers() {
         return ApiResponse.json(200, new JsonObject().put("workers", toJsonArray(ClusterSummary.workers(cluster))));
     }
 
     public ApiResponse worker(ApiRequest request) {
         NodeStatus worker = findWorker(ClusterLookup.nameFromPath(request.pathVariable()));
-        JsonObject json = toJson(worker);
+        JsonObject json = toJson(worker, cluster);
         Optional<ClusterMap> map = cluster.map();
         OptionalInt number = worker.node().number();
         if (map.isPresent() && number.isPresent()) {
@@ -142,10 +163,10 @@ public final class ClusterEndpoints {
     }
 
     private JsonArray toJsonArray(List<NodeStatus> nodes) {
-        return new JsonArray(nodes.stream().map(this::toJson).toList());
+        return new JsonArray(nodes.stream().map(node -> toJson(node, cluster)).toList());
     }
 
-    private JsonObject toJson(NodeStatus status) {
+    private static JsonObject toJson(NodeStatus status, ClusterInfo cluster) {
         NodeStatus.Node node = status.node();
         JsonObject json = new JsonObject()
                 .put("name", node.name())
@@ -174,13 +195,13 @@ public final class ClusterEndpoints {
             json.put("impairment", status.impairment());
         }
         if (!status.damage().equals(DamageReport.NONE)) {
-            json.put("damage", toJson(status.damage(), node.name()));
+            json.put("damage", toJson(status.damage(), node.name()).getMap());
         }
         if (!node.release().equals(Release.UNKNOWN)) {
             json.put("lowest_cluster_version", node.release().lowest())
                     .put("highest_cluster_version", node.release().highest());
         }
-        node.number().ifPresent(number -> addWorkerFields(json, number, status.stats()));
+        node.number().ifPresent(number -> addWorkerFields(json, number, status.stats(), cluster));
         return json;
     }
 
@@ -192,7 +213,7 @@ public final class ClusterEndpoints {
                 .put("description", damage.describe(worker) + " " + damage.advice(worker));
     }
 
-    private void addWorkerFields(JsonObject json, int number, NodeStatus.Stats stats) {
+    private static void addWorkerFields(JsonObject json, int number, NodeStatus.Stats stats, ClusterInfo cluster) {
         json.put("number", number)
                 .put("keys", stats.keys())
                 .put("bytes", stats.bytes())

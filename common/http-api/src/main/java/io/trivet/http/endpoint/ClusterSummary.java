@@ -1,5 +1,6 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.api.ClusterStatus.NodeState;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.ClusterInfo;
@@ -29,7 +30,7 @@ final class ClusterSummary {
             counts.put(health.name().toLowerCase(Locale.ROOT), number);
         }
         long serving = workers(cluster).stream()
-                .filter(node -> node.isLiveWorkerIn(NodeStatus.Stage.SERVING))
+                .filter(node -> node.state() == NodeState.SERVING)
                 .count();
         return counts.put("serving", serving);
     }

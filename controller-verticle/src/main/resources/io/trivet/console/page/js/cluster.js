@@ -51,11 +51,11 @@ export function nodeState(store, node) {
   if (node.health !== "up") {
     return { label: process === "running" ? "rejoining" : "unresponsive", kind: process === "running" ? "warn" : "error" };
   }
-  if (node.role === "worker" && node.stage === "database_failed") {
+  if (node.state === "no_database") {
     return { label: "no database", kind: "error", sentence: `the database of ${node.name} does not answer` };
   }
-  if (node.role === "worker" && node.stage !== "serving") {
-    return { label: node.stage, kind: "warn" };
+  if (node.role === "worker" && node.state !== "serving") {
+    return { label: node.state === "left" ? "stopping" : node.state, kind: "warn" };
   }
   if (node.membership === "draining") {
     return replicaCount(store, node.number) > 0 ? { label: "draining", kind: "warn" } : { label: "drained", kind: "warn" };

@@ -75,7 +75,7 @@ export function nodeRow(store, faultServer, name) {
   }
 
   function drawDatabase(node) {
-    const state = processState(store, database) ?? (node.stage === "database_failed" ? "silent" : "running");
+    const state = processState(store, database) ?? (node.state === "no_database" ? "silent" : "running");
     below.hidden = faultServer.mode() === undefined;
     const time = node.health === "up" && node.commit_micros > 0 ? `, ${(node.commit_micros / 1000).toFixed(1)} ms per commit` : "";
     setText(latency, `PostgreSQL ${database}${STATES[state] ?? time}`);

@@ -15,24 +15,20 @@ const LIVE_CHECKS = ["nodes", "databases", "controller", "partitions", "disks"];
 /** The worst problem comes first. */
 export function problems(store) {
   const activity = store.get("activity-outdated") ? undefined : store.get("activity");
-  const live = workers(store).filter((worker) => worker.health === "up");
-  const full = names(live.filter(isFull));
-  const low = names(live.filter((worker) => worker.disk === "low"));
-  const findFolders = "To see what fills it, press Measure under “Largest folders”.";
-  const { under_replicated: underReplicated, moving, waiting } = store.get("cluster");
+  const { verdict, under_replicated: underReplicated, moving, waiting } = store.get("cluster");
+  const findings = verdict?.findings.map(fromVerdict) ?? [];
   const lostQuorum = noQuorum(store);
   const failed = failedNodes(store);
   const moves = underReplicated > 0 ? problem("warn", `Replicas are being rebuilt. ${AVAILABLE}`)
+    : verdict?.health === "degraded" ? problem("warn", `Some replicas do not serve yet. ${AVAILABLE}`)
     : moving + waiting > 0 && problem("info", `Partitions are moving. ${AVAILABLE}`);
   return [
     lostQuorum,
-    full && problem("error", `The disk is full on ${full}.`, `Delete keys or enlarge the disk. ${findFolders}`),
-    live.filter((worker) => worker.damage).map((worker) => problem("error", `${worker.name} reports a damaged replica.`, worker.damage)),
+    findings.filter(({ kind }) => kind === "error"),
     !lostQuorum && failed,
     !isDemonstration(store) && diagnosed(store.get("diagnosis")?.checks ?? []),
-    low && problem("warn", `The disk is nearly full on ${low}.`, findFolders),
     activity?.findings.map((finding) => (isFlood(finding) && floodedKey(activity)) || fromFinding(finding)),
-    live.filter((worker) => worker.impairment).map((worker) => problem("warn", `${worker.name} avoids leading, because ${worker.impairment}.`)),
+    findings.filter(({ kind }) => kind === "warn"),
     activity && [failing(activity), !activity.findings.some(isFlood) && slow(activity)],
     !lostQuorum && !failed && moves,
   ].flat().filter(Boolean);
@@ -40,6 +36,11 @@ export function problems(store) {
 
 export function problem(kind, title, cause) {
   return { kind, title, cause };
+}
+
+function fromVerdict({ node, kind, needs_operator: needsOperator, summary, detail }) {
+  const cause = kind === "disk" ? `${detail} To see what fills it, press Measure under “Largest folders”.` : detail;
+  return problem(needsOperator ? "error" : "warn", `${node} ${summary}.`, cause);
 }
 
 function isFull(worker) {

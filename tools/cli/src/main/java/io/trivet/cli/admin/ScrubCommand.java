@@ -1,11 +1,13 @@
 package io.trivet.cli.admin;
 
+import io.trivet.api.ClusterVerdict;
 import io.trivet.api.TrivetException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.MoveProgressBar;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,15 +48,18 @@ public final class ScrubCommand extends ClientCommand {
         }
         scrubAll();
         vertx.timer(REPORT_DELAY_MILLIS).await();
-        Map<String, JsonObject> damage =
-                StatusCommands.damage(client.admin().cluster().await());
+        JsonObject cluster = client.admin().cluster().await();
+        Map<String, JsonObject> damage = new LinkedHashMap<>();
+        StatusCommands.objects(cluster, "nodes")
+                .filter(node -> node.containsKey("damage"))
+                .forEach(node -> damage.put(node.getString("name"), node.getJsonObject("damage")));
         print(damage);
         if (keysInDoubt > 0) {
             throw new CliFailure(
                     CliFailure.NOT_READY,
                     "Some keys are in doubt. Start the workers that are down."
                             + " If none can return, run 'trivet scrub --resolve'.");
-        } else if (!unrepairable.isEmpty() || StatusCommands.needsOperator(damage)) {
+        } else if (!unrepairable.isEmpty() || !ClusterVerdict.of(cluster.getMap()).damagedWorkers().isEmpty()) {
             throw new CliFailure(CliFailure.NOT_READY, "Some damage remains. Run the command that the result names.");
         } else if (!unchecked.isEmpty()) {
             throw new CliFailure(

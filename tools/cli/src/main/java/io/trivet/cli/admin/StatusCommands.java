@@ -2,7 +2,10 @@ package io.trivet.cli.admin;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.api.ClusterStatus.Node;
+import io.trivet.api.ClusterStatus.NodeState;
 import io.trivet.api.ClusterStatus.Partitions;
+import io.trivet.api.ClusterVerdict;
+import io.trivet.api.ClusterVerdict.Finding;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
@@ -23,20 +26,6 @@ public final class StatusCommands {
         return parent.getJsonArray(field).stream().map(JsonObject.class::cast);
     }
 
-    /** Returns the damage reports in the cluster's status, by the name of the worker. */
-    static Map<String, JsonObject> damage(JsonObject cluster) {
-        Map<String, JsonObject> reports = new LinkedHashMap<>();
-        objects(cluster, "nodes")
-                .filter(node -> node.containsKey("damage"))
-                .forEach(node -> reports.put(node.getString("name"), node.getJsonObject("damage")));
-        return reports;
-    }
-
-    static boolean needsOperator(Map<String, JsonObject> damage) {
-        return damage.values().stream()
-                .anyMatch(report -> report.getLong("unrepairable_rows") + report.getLong("keys_in_doubt") > 0);
-    }
-
     @Command(
             description = {
                 "Shows the health of the cluster.",
@@ -44,9 +33,6 @@ public final class StatusCommands {
             },
             footer = {"  trivet status", "  trivet status -o json | jq .progress"})
     public static final class Status extends ClientCommand {
-        private static final String SERVING = "serving";
-        private static final String NO_DATABASE = "without a database";
-
         @Override
         protected int run() {
             JsonObject json = client.admin().cluster().await();
@@ -54,12 +40,7 @@ public final class StatusCommands {
             if (shared.json()) {
                 streams.printJson(json);
             } else {
-                print(
-                        cluster,
-                        damage(json),
-                        objects(json, "nodes")
-                                .filter(node -> node.containsKey("impairment") || node.containsKey("disk"))
-                                .toList());
+                print(cluster, ClusterVerdict.of(json.getMap()));
             }
             if (cluster.partitions().unavailable() > 0) {
                 throw new CliFailure(
@@ -68,20 +49,18 @@ public final class StatusCommands {
             return 0;
         }
 
-        private void print(ClusterStatus cluster, Map<String, JsonObject> damage, List<JsonObject> impaired) {
+        private void print(ClusterStatus cluster, ClusterVerdict verdict) {
             Partitions partitions = cluster.partitions();
             int unavailable = partitions.unavailable();
-            boolean degraded = partitions.underReplicated() > 0
-                    || !allReplicasServe(cluster)
-                    || impaired.stream().anyMatch(node -> node.containsKey("catching_up"));
+            boolean repaired = verdict.isHealthy() && verdict.findings().stream().anyMatch(Finding::isDamage);
             AlignedTable table = new AlignedTable()
-                    .row("Data", unavailable > 0 ? "UNAVAILABLE" : health(degraded, damage))
+                    .row("Data", verdict.health().toUpperCase(Locale.ROOT) + (repaired ? " after repairs" : ""))
                     .row("Workers", countWorkers(cluster))
                     .row("Controller", cluster.activeController().orElse("none is active"))
                     .row(
                             "Partitions",
                             "%s, of which %s under-replicated, %s unavailable"
-                                    .formatted(partitions.count(), partitions.underReplicated(), unavailable))
+                                    .formatted(partitions.count(), verdict.underReplicated(), unavailable))
                     .row("Replicas", cluster.replicas() + " of each partition")
                     .row("Moves", partitions.moving() + " running, " + partitions.waiting() + " waiting")
                     .row("Cluster id", cluster.id());
@@ -93,69 +72,39 @@ public final class StatusCommands {
             List<Node> notServing =
                     cluster.nodes().stream().filter(node -> !node.isServing()).toList();
             notServing.forEach(node -> table.row("Node " + node.name(), describe(node, cluster)));
-            impaired.forEach(node -> addImpairments(table, node));
-            damage.values().forEach(report -> table.row("Damage", report.getString("description")));
-            if (unavailable > 0 || degraded || !notServing.isEmpty() || !impaired.isEmpty()) {
+            for (Finding finding : verdict.findings()) {
+                if (finding.isDamage()) {
+                    table.row("Damage", finding.detail());
+                } else {
+                    table.row("Node " + finding.node(), finding.summary());
+                }
+            }
+            if (!verdict.isHealthy() || !notServing.isEmpty() || !verdict.findings().isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
             }
             table.print(streams);
         }
 
-        private static void addImpairments(AlignedTable table, JsonObject node) {
-            String label = "Node " + node.getString("name");
-            if (node.containsKey("impairment")) {
-                table.row(label, "avoids leading, because " + node.getString("impairment"));
-            }
-            if (node.containsKey("disk")) {
-                String state = node.getString("disk");
-                table.row(label, state.equals("low") ? "is low on disk space" : "reports that its disk is " + state);
-            }
-        }
-
-        private static String health(boolean degraded, Map<String, JsonObject> damage) {
-            if (needsOperator(damage)) {
-                return "DAMAGED";
-            }
-            return degraded ? "DEGRADED" : damage.isEmpty() ? "HEALTHY" : "HEALTHY after repairs";
-        }
-
-        /** The cluster counts a replica as missing only after a delay. A starting worker shows no replicas. */
-        private static boolean allReplicasServe(ClusterStatus cluster) {
-            int listed = cluster.nodes().stream()
-                    .mapToInt(node -> node.storage().replicas())
-                    .sum();
-            return listed >= cluster.partitions().count() * cluster.replicas()
-                    && cluster.nodes().stream()
-                            .allMatch(node -> node.isServing() || node.storage().replicas() == 0);
-        }
-
-        private static String state(Node node) {
-            if (node.isServing()) {
-                return SERVING;
-            } else if (!node.status().equals("UP")) {
-                return node.status().toLowerCase(Locale.ROOT);
-            } else if (node.hasLeft()) {
-                return "left";
-            }
-            return node.storage().number() < 0 ? "starting" : NO_DATABASE;
-        }
-
         private static String countWorkers(ClusterStatus cluster) {
-            Map<String, Integer> counts = new LinkedHashMap<>();
-            List.of(SERVING, "suspect", "down").forEach(state -> counts.put(state, 0));
-            cluster.workers().forEach(node -> counts.merge(state(node), 1, Integer::sum));
+            Map<NodeState, Integer> counts = new LinkedHashMap<>();
+            List.of(NodeState.SERVING, NodeState.SUSPECT, NodeState.DOWN).forEach(state -> counts.put(state, 0));
+            cluster.workers().forEach(node -> counts.merge(node.state(), 1, Integer::sum));
             return counts.entrySet().stream()
-                    .map(count -> count.getValue() + " " + count.getKey())
+                    .map(count -> count.getValue() + " " + label(count.getKey()))
                     .collect(Collectors.joining(", "));
+        }
+
+        private static String label(NodeState state) {
+            return state == NodeState.NO_DATABASE ? "without a database" : state.name().toLowerCase(Locale.ROOT);
         }
 
         private static String describe(Node node, ClusterStatus cluster) {
             boolean replaced = node.storage().number() >= 0
                     && !node.equals(cluster.worker(node.name()).orElse(node));
-            return switch (state(node)) {
-                case "left" -> "has left, and waits for its restart";
+            return switch (node.state()) {
+                case LEFT -> "has left, and waits for its restart";
                 case NO_DATABASE -> "cannot use its database: " + node.storage().database();
-                default -> replaced ? "has a new database; the old one is " + state(node) : "is " + state(node);
+                default -> (replaced ? "has a new database; the old one is " : "is ") + label(node.state());
             };
         }
     }

@@ -2,8 +2,10 @@ package io.trivet.operator.plan;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.api.ClusterStatus.Node;
+import io.trivet.api.ClusterVerdict;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -12,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param current false if another node has a newer cluster map, in which more workers may exist
  * @param workers all workers in the cluster map that were not removed, the oldest first
- * @param moving counts partitions, as do {@code underReplicated} and {@code unavailable}
+ * @param moving counts partitions, as does {@code unavailable}
  * @param outage says what has no quorum
  * @param releases the names of the live nodes' releases
  * @param finalizable whether all nodes run a release that waits for its finalization
@@ -23,7 +25,7 @@ public record ClusterReport(
         List<Worker> workers,
         int replicationFactor,
         int moving,
-        int underReplicated,
+        ClusterVerdict verdict,
         int unavailable,
         Optional<String> outage,
         String releases,
@@ -41,7 +43,8 @@ public record ClusterReport(
         }
     }
 
-    public static ClusterReport of(ClusterStatus status) {
+    public static ClusterReport of(Map<String, ?> json) {
+        ClusterStatus status = ClusterStatus.of(json);
         // Such a cluster would look healthy and empty, and the operator would delete disks without a drain.
         if (status.id().isEmpty() || status.partitions().count() == 0 || status.replicas() == 0) {
             throw new IllegalArgumentException("A worker's status of the cluster is incomplete.");
@@ -63,9 +66,6 @@ public record ClusterReport(
                 .sorted(Comparator.comparingInt(Worker::number))
                 .toList();
         ClusterStatus.Partitions partitions = status.partitions();
-        // A starting worker is listed without its replicas. They count as missing, or its disk would look unused.
-        int unlisted = partitions.count() * status.replicas()
-                - workers.stream().mapToInt(Worker::replicas).sum();
         String releases = live.stream()
                 .map(ClusterStatus.Versions::release)
                 .distinct()
@@ -77,7 +77,7 @@ public record ClusterReport(
                 workers,
                 status.replicas(),
                 partitions.moving(),
-                Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count())),
+                ClusterVerdict.of(json),
                 partitions.unavailable(),
                 partitions.outage(),
                 releases,

@@ -22,8 +22,7 @@ public record EvictionPolicy(Optional<String> objection, boolean unreadyMayGo) {
         if (unready > 0) {
             return new EvictionPolicy(Optional.of("a worker is not ready"), unready == 1);
         }
-        boolean complete = report.underReplicated() == 0
-                && report.workers().stream().allMatch(worker -> worker.healthy() || worker.isEmpty());
-        return new EvictionPolicy(complete ? Optional.empty() : Optional.of("replicas are missing"), false);
+        String objection = report.verdict().damagedWorkers().isEmpty() ? "replicas are missing" : "a replica is damaged";
+        return new EvictionPolicy(report.verdict().isHealthy() ? Optional.empty() : Optional.of(objection), false);
     }
 }

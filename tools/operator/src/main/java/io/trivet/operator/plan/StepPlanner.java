@@ -213,6 +213,11 @@ public final class StepPlanner {
                                         ? "Waiting until " + other.name() + " is refilled."
                                         : "Waiting until " + other.name() + " is healthy.")))
                 .or(() -> down ? Optional.empty() : awaitReplicas(report))
+                // A disk that is about to be deleted may have the only good copy of another worker's damaged rows.
+                .or(() -> report.verdict().damagedWorkers().stream()
+                        .filter(other -> pod.claimDeleted() && !other.equals(pod.name()))
+                        .findFirst()
+                        .map(other -> Step.waiting("WaitingForRepair", "Waiting until " + other + " is repaired.")))
                 .or(() -> pods.stream()
                         .filter(other -> other != pod && other.isReady() && !other.isOlderThan(SETTLE))
                         .findFirst()
@@ -245,9 +250,9 @@ public final class StepPlanner {
     }
 
     private static Optional<Step> awaitReplicas(ClusterReport report) {
-        if (report.underReplicated() > 0) {
-            return waiting(
-                    "WaitingForReplicas", "Waiting for " + report.underReplicated() + " under-replicated partitions.");
+        int underReplicated = report.verdict().underReplicated();
+        if (underReplicated > 0) {
+            return waiting("WaitingForReplicas", "Waiting for " + underReplicated + " under-replicated partitions.");
         }
         return report.moving() > 0
                 ? waiting("WaitingForReplicas", "Waiting for " + report.moving() + " moving partitions.")

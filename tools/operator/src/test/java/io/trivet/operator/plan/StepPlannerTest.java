@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.trivet.api.ClusterStatus;
+import io.trivet.api.ClusterVerdict;
 import io.trivet.operator.manifest.TestResources;
 import io.trivet.operator.plan.WorkerPod.Leaving;
 import io.trivet.operator.plan.WorkerPod.State;
@@ -77,6 +77,9 @@ final class StepPlannerTest {
             never a disk that a quorum needs    | 4 | 4 | p1=claim+outdated+NOT_RUNNING w1=down outage     | WAIT
             never a disk without an answer      | 4 | 4 | p1=claim+outdated+NOT_RUNNING silent             | WAIT
             one disk at a time                  | 4 | 4 | p2=claim+HALTED w2=down old1=down                | WAIT
+            replace a damaged disk              | 4 | 4 | p1=claim damaged=1                               | RESTART 1
+            never the disk beside a damaged one | 4 | 4 | p1=claim damaged=2                               | WAIT
+            a restart keeps its disk            | 4 | 4 | p1=outdated damaged=2                            | RESTART 1
             """)
     void choosesOneSafeStep(String title, int count, int pods, String differences, String expected) {
         Map<String, String> facts = parse(differences);
@@ -97,6 +100,7 @@ final class StepPlannerTest {
             balancing costs no replica       | moving                       | true  | false
             a worker is being refilled       | old1=down missing            | false | false
             a lost database is a map voter   | old1=down+empty+voter        | false | false
+            a worker is damaged              | damaged=1                    | false | false
             the refill has ended             | old1=down+empty              | true  | false
             a pod may return with no data    | p1=ABSENT                    | false | true
             two workers are not ready        | p1=NOT_READY p2=NOT_READY    | false | false
@@ -110,21 +114,20 @@ final class StepPlannerTest {
 
     @Test
     void anIncompleteStatusIsNotTakenForAnEmptyCluster() {
-        ClusterStatus incomplete = ClusterStatus.of(Map.of("nodes", List.of()));
-        assertThrows(IllegalArgumentException.class, () -> ClusterReport.of(incomplete));
+        assertThrows(IllegalArgumentException.class, () -> ClusterReport.of(Map.of("nodes", List.of())));
     }
 
     @Test
     void theReplicasOfAStartingWorkerCountAsMissing() {
-        ClusterReport report = ClusterReport.of(ClusterStatus.of(new JsonObject("""
+        ClusterReport report = ClusterReport.of(new JsonObject("""
                 {"cluster_id": "c", "map_version": 7, "partitions": 8, "replicas": 1,
                  "progress": {"moving": 0, "under_replicated": 0, "unavailable": 0},
                  "nodes": [
                    {"name": "a", "status": "UP", "version": "1", "map_version": 7, "number": 0, "database": "ok",
                     "membership": "active", "replicas": 5, "map_voter": true},
                    {"name": "b", "status": "UP", "version": "2", "map_version": 8}]}
-                """).getMap()));
-        assertEquals(3, report.underReplicated());
+                """).getMap());
+        assertEquals(3, report.verdict().underReplicated());
         assertFalse(report.current());
         assertEquals("1,2", report.releases());
         assertFalse(report.finalizable());
@@ -182,11 +185,24 @@ final class StepPlannerTest {
                 workers,
                 Integer.parseInt(facts.getOrDefault("factor", "3")),
                 facts.containsKey("moving") ? 1 : 0,
-                facts.containsKey("missing") ? 1 : 0,
+                verdict(workers, facts),
                 0,
                 Optional.ofNullable(facts.get("outage")),
                 "1",
                 facts.containsKey("upgraded"));
+    }
+
+    private static ClusterVerdict verdict(List<ClusterReport.Worker> workers, Map<String, String> facts) {
+        List<Map<String, Object>> nodes = workers.stream()
+                .map(worker -> Map.<String, Object>of(
+                        "name", worker.name(),
+                        "status", worker.healthy() ? "UP" : "DOWN",
+                        "replicas", worker.replicas(),
+                        "map_voter", worker.mapVoter(),
+                        "damage", Map.of("unrepairable_rows", worker.name().endsWith("-" + facts.get("damaged")) ? 1 : 0)))
+                .toList();
+        Map<String, Integer> progress = Map.of("under_replicated", facts.containsKey("missing") ? 1 : 0);
+        return ClusterVerdict.of(Map.of("progress", progress, "nodes", nodes));
     }
 
     private static ClusterReport.Worker worker(int ordinal, int number, String facts) {

@@ -1,0 +1,106 @@
+package io.trivet.api;
+
+import io.trivet.api.ClusterStatus.Fields;
+import io.trivet.api.ClusterStatus.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The meaning of a {@link ClusterStatus}. The server judges with this class. So does a client, but only if a server of
+ * release 1.2 has sent no verdict. A later release may add values for the texts.
+ *
+ * @param health healthy, degraded, damaged or unavailable
+ * @param underReplicated the partitions that lack a replica, with an estimate for workers that are starting
+ */
+public record ClusterVerdict(String health, int underReplicated, List<Finding> findings) {
+    /**
+     * Something that is wrong with a node, although that node may serve.
+     *
+     * @param kind impairment, disk or damage
+     * @param needsOperator whether it makes requests fail or endangers data until somebody acts
+     * @param summary follows the node's name, as in "is low on disk space"
+     * @param detail the next step, or an empty text
+     */
+    public record Finding(String node, String kind, boolean needsOperator, String summary, String detail) {
+        /** Returns whether the worker knows of damaged rows. */
+        public boolean isDamage() {
+            return kind.equals("damage");
+        }
+    }
+
+    /** Takes the same JSON as {@link ClusterStatus#of}. */
+    public static ClusterVerdict of(Map<String, ?> json) {
+        if (json.get("verdict") == null) {
+            return judge(ClusterStatus.of(json), new Fields(json).objects("nodes"));
+        }
+        Fields verdict = new Fields(json.get("verdict"));
+        List<Finding> findings = verdict.objects("findings").stream()
+                .map(each -> new Finding(
+                        each.text("node"), each.text("kind"), each.flag("needs_operator"), each.text("summary"), each.text("detail")))
+                .toList();
+        return new ClusterVerdict(verdict.text("health"), verdict.count("under_replicated"), findings);
+    }
+
+    private static ClusterVerdict judge(ClusterStatus cluster, List<Fields> nodes) {
+        List<Finding> findings = nodes.stream()
+                .filter(node -> !node.text("status").equals("DOWN"))
+                .flatMap(node -> findingsOf(node).stream())
+                .toList();
+        int underReplicated = countUnderReplicated(cluster);
+        String health = "healthy";
+        if (cluster.partitions().unavailable() > 0) {
+            health = "unavailable";
+        } else if (findings.stream().anyMatch(finding -> finding.isDamage() && finding.needsOperator)) {
+            health = "damaged";
+        } else if (underReplicated > 0
+                || cluster.nodes().stream().anyMatch(ClusterVerdict::isMissed)
+                || nodes.stream().anyMatch(node -> node.flag("catching_up"))) {
+            health = "degraded";
+        }
+        return new ClusterVerdict(health, underReplicated, findings);
+    }
+
+    /** A starting worker is listed without its replicas. They count as missing, or its disk would look unused. */
+    private static int countUnderReplicated(ClusterStatus cluster) {
+        int listed = cluster.nodes().stream()
+                .filter(node -> !node.storage().membership().equals("removed"))
+                .mapToInt(node -> node.storage().replicas())
+                .sum();
+        ClusterStatus.Partitions partitions = cluster.partitions();
+        int unlisted = partitions.count() * cluster.replicas() - listed;
+        return Math.max(partitions.underReplicated(), Math.min(unlisted, partitions.count()));
+    }
+
+    /** The count of under-replicated partitions includes such a worker only after {@code DOWN_AFTER}. */
+    private static boolean isMissed(Node node) {
+        return !node.isServing() && (node.storage().replicas() > 0 || node.storage().mapVoter());
+    }
+
+    private static List<Finding> findingsOf(Fields node) {
+        List<Finding> findings = new ArrayList<>();
+        String name = node.text("name");
+        node.find("impairment", String.class).ifPresent(reason ->
+                findings.add(new Finding(name, "impairment", false, "avoids leading, because " + reason, "")));
+        node.find("disk", String.class).ifPresent(level -> {
+            boolean isFull = !level.equals("low");
+            String summary = isFull ? "reports that its disk is " + level : "is low on disk space";
+            findings.add(new Finding(name, "disk", isFull, summary, "Delete keys or enlarge the disk."));
+        });
+        node.find("damage", Map.class).map(Fields::new).ifPresent(damage -> {
+            boolean remains = damage.count("unrepairable_rows") + damage.count("keys_in_doubt") > 0;
+            findings.add(new Finding(name, "damage", remains, "reports a damaged replica", damage.text("description")));
+        });
+        return findings;
+    }
+
+    /** Returns whether all replicas serve and have caught up, and no damage remains. */
+    public boolean isHealthy() {
+        return health.equals("healthy");
+    }
+
+    /** Returns the names of the workers with damage that they cannot repair by themselves. */
+    public List<String> damagedWorkers() {
+        return findings.stream().filter(finding -> finding.isDamage() && finding.needsOperator).map(Finding::node).toList();
+    }
+}
