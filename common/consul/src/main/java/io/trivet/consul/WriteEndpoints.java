@@ -118,13 +118,14 @@ final class WriteEndpoints {
         operations.forEach(operation -> caller.require(operation.key(), operation.action()));
         List<RequestAudit> lines =
                 request.audit().map(audit -> beginAudit(audit, operations)).orElse(List.of());
-        Optional<Bytes> firstKey = operations.stream()
+        List<Bytes> written = operations.stream()
                 .filter(ConsulOperation::isWrite)
                 .map(ConsulOperation::key)
-                .min(Bytes::compareTo);
+                .toList();
+        Optional<Bytes> firstKey = written.stream().min(Bytes::compareTo);
         Supplier<Future<WriteDraft.Result>> attempts = () -> WriteDraft.run(operations, cluster, caller.user());
         Supplier<Future<WriteDraft.Result>> work =
-                () -> services.keys().calls().withOperations(caller, operations.size(), cluster.millisLeft(), attempts);
+                () -> services.keys().calls().withWrites(caller, operations.size(), written.stream(), cluster.millisLeft(), attempts);
         return firstKey.map(key -> afterOtherWriters(key, caller, cluster, work))
                 .orElseGet(work)
                 .andThen(result -> lines.forEach(line -> finishAudit(line, result)));

@@ -93,7 +93,7 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
     void aHolderFromClocksThatWereAheadWakesAQueryAtItsCorrectedExpiry() {
         server.workers.clockAhead.set(86_400_000);
         hold("k", "delete", 0);
-        String target = "kv/k?wait=1m&index=" + index(get("kv/k"));
+        RawHttpClient waiting = block("kv/k?raw", 2);
         server.workers.clockAhead.set(0);
         AtomicBoolean corrected = new AtomicBoolean();
         server.workers.gate = operation -> {
@@ -103,7 +103,9 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
             }
             return Future.succeededFuture();
         };
-        answer(send("GET", target, "")).is(404);
+        // An equal query with an old index causes the one read that corrects the expiry.
+        get("kv/k?raw&index=2&wait=1ms");
+        answer(waiting).is(404);
     }
 
     @Test

@@ -79,9 +79,11 @@ public final class BatchEndpoint implements Endpoint {
         boolean renewal = request.headers().contains(HttpDispatcher.RENEWAL_HEADER);
         return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes, renewal))
                 .compose(items -> service.calls()
-                        .withOperations(
+                        .withWrites(
                                 caller,
                                 items.size(),
+                                // Renewals must not wait in a queue.
+                                items.stream().filter(item -> !renewal && !item.isRead()).map(ParsedOperation::key),
                                 Math.max(1, deadline.millisLeft()),
                                 () -> new Execution(service, homes, caller, audit, items, deadline, ticket).start()));
     }

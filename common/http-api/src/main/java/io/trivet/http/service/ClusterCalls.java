@@ -30,6 +30,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Weighs the calls that a user's request makes to the cluster. A request that turns out to be heavy gives up its turn,
@@ -88,7 +89,21 @@ public final class ClusterCalls {
             caller.turn().weigh(operations);
             return Future.succeededFuture().compose(now -> rest.get());
         }
-        refreshHistoryRules();
+        return inBulk(caller, operations, timeoutMillis, rest);
+    }
+
+    /** A history can be as large as the largest small value, so two writes with a history make a request heavy. */
+    public <T> Future<T> withWrites(
+            Caller caller, int operations, Stream<Bytes> writtenKeys, long timeoutMillis, Supplier<Future<T>> rest) {
+        if (operations > 1) {
+            refreshHistoryRules();
+        }
+        return writtenKeys.filter(this::hasHistory).count() > 1
+                ? inBulk(caller, operations, timeoutMillis, rest)
+                : withOperations(caller, operations, timeoutMillis, rest);
+    }
+
+    private <T> Future<T> inBulk(Caller caller, int operations, long timeoutMillis, Supplier<Future<T>> rest) {
         caller.turn().leave();
         Work work = new Work(Work.Kind.ORDINARY, operations, 0, (long) operations * ResultJson.BYTES_PER_OPERATION);
         return inTurn(queues.bulk, caller, work, timeoutMillis, rest);
@@ -104,7 +119,11 @@ public final class ClusterCalls {
 
     /** Estimates the bytes that a write replicates. They include the key's whole history, however small the write. */
     public int replicatedBytes(Bytes key, Action write) {
-        return write.valueBytes() + (historyRules.covering(key).isPresent() ? BYTES_PER_HISTORY : 0);
+        return write.valueBytes() + (hasHistory(key) ? BYTES_PER_HISTORY : 0);
+    }
+
+    private boolean hasHistory(Bytes key) {
+        return historyRules.covering(key).isPresent();
     }
 
     /** Runs the rest of a request that has given up its turn to wait for something else. */

@@ -29,6 +29,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Serves {@code POST /v1/txn}. All operations take effect together, or none does. */
 public final class TransactionEndpoint implements Endpoint {
@@ -74,7 +75,7 @@ public final class TransactionEndpoint implements Endpoint {
         return parser.parse(request.body(), body -> TransactionParser.parse(body, maxValueBytes))
                 .map(parsed -> authorize(parsed, caller, idempotencyKey, deadline))
                 .compose(transaction -> service.calls()
-                        .withOperations(caller, transaction.weight(), deadline - nowMillis(), () -> {
+                        .withWrites(caller, transaction.weight(), writtenKeys(transaction), deadline - nowMillis(), () -> {
                             long millisLeft = Math.max(1, deadline - nowMillis());
                             return run(
                                     transaction.withLimits(maxValueBytes, transaction.stored(), millisLeft),
@@ -82,6 +83,10 @@ public final class TransactionEndpoint implements Endpoint {
                                     audit,
                                     ticket);
                         }));
+    }
+
+    private static Stream<Bytes> writtenKeys(TransactionRequest transaction) {
+        return transaction.operations().stream().filter(item -> !item.isRead()).map(item -> item.key());
     }
 
     private static long nowMillis() {
