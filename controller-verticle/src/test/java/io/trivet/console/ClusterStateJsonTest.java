@@ -90,7 +90,6 @@ final class ClusterStateJsonTest {
     void distinguishesAShutdownFromADatabaseFailure() {
         assertEquals("left", nodeJson(OptionalInt.of(1), Stats.LEAVING).getString("state"));
         assertEquals(
-                "no_database",
-                nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("state"));
+                "no_database", nodeJson(OptionalInt.of(1), "PostgreSQL is down").getString("state"));
     }
 }

@@ -70,7 +70,8 @@ public record ClusterStatus(
         NO_DATABASE;
 
         /** Judges the facts of a {@link Node}. The server uses this method too. */
-        public static NodeState of(String status, boolean hasLeft, boolean isWorker, boolean hasNumber, String database) {
+        public static NodeState of(
+                String status, boolean hasLeft, boolean isWorker, boolean hasNumber, String database) {
             if (!status.equals("UP")) {
                 return status.equals("SUSPECT") ? SUSPECT : DOWN;
             } else if (hasLeft) {

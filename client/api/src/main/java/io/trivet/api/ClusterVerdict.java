@@ -37,7 +37,11 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
         Fields verdict = new Fields(json.get("verdict"));
         List<Finding> findings = verdict.objects("findings").stream()
                 .map(each -> new Finding(
-                        each.text("node"), each.text("kind"), each.flag("needs_operator"), each.text("summary"), each.text("detail")))
+                        each.text("node"),
+                        each.text("kind"),
+                        each.flag("needs_operator"),
+                        each.text("summary"),
+                        each.text("detail")))
                 .toList();
         return new ClusterVerdict(verdict.text("health"), verdict.count("under_replicated"), findings);
     }
@@ -74,14 +78,16 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
 
     /** The count of under-replicated partitions includes such a worker only after {@code DOWN_AFTER}. */
     private static boolean isMissed(Node node) {
-        return !node.isServing() && (node.storage().replicas() > 0 || node.storage().mapVoter());
+        return !node.isServing()
+                && (node.storage().replicas() > 0 || node.storage().mapVoter());
     }
 
     private static List<Finding> findingsOf(Fields node) {
         List<Finding> findings = new ArrayList<>();
         String name = node.text("name");
-        node.find("impairment", String.class).ifPresent(reason ->
-                findings.add(new Finding(name, "impairment", false, "avoids leading, because " + reason, "")));
+        node.find("impairment", String.class)
+                .ifPresent(reason ->
+                        findings.add(new Finding(name, "impairment", false, "avoids leading, because " + reason, "")));
         node.find("disk", String.class).ifPresent(level -> {
             boolean isFull = !level.equals("low");
             String summary = isFull ? "reports that its disk is " + level : "is low on disk space";
@@ -101,6 +107,9 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
 
     /** Returns the names of the workers with damage that they cannot repair by themselves. */
     public List<String> damagedWorkers() {
-        return findings.stream().filter(finding -> finding.isDamage() && finding.needsOperator).map(Finding::node).toList();
+        return findings.stream()
+                .filter(finding -> finding.isDamage() && finding.needsOperator)
+                .map(Finding::node)
+                .toList();
     }
 }

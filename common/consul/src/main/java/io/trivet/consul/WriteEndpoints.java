@@ -124,8 +124,9 @@ final class WriteEndpoints {
                 .toList();
         Optional<Bytes> firstKey = written.stream().min(Bytes::compareTo);
         Supplier<Future<WriteDraft.Result>> attempts = () -> WriteDraft.run(operations, cluster, caller.user());
-        Supplier<Future<WriteDraft.Result>> work =
-                () -> services.keys().calls().withWrites(caller, operations.size(), written.stream(), cluster.millisLeft(), attempts);
+        Supplier<Future<WriteDraft.Result>> work = () -> services.keys()
+                .calls()
+                .withWrites(caller, operations.size(), written.stream(), cluster.millisLeft(), attempts);
         return firstKey.map(key -> afterOtherWriters(key, caller, cluster, work))
                 .orElseGet(work)
                 .andThen(result -> lines.forEach(line -> finishAudit(line, result)));

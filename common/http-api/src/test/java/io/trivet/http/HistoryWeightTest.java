@@ -51,7 +51,8 @@ class HistoryWeightTest {
                 started.tryComplete();
                 return Promise.<Void>promise().future();
             };
-            writer.send(HttpTestServer.request("POST", target, Bytes.utf8(deletes).array()));
+            writer.send(
+                    HttpTestServer.request("POST", target, Bytes.utf8(deletes).array()));
             Waits.await(started.future());
 
             oneAtATime.get("/v1/kv/other").is(404);

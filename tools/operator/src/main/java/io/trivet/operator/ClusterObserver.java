@@ -42,8 +42,8 @@ record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCal
         Optional<String> rollout = cluster.hasSeparateControllers() ? controllerRollout(all) : Optional.empty();
         boolean specFails = specFails(all, pods);
         try {
-            ClusterReport report =
-                    ClusterReport.of(workers.any(pods, client -> client.admin().cluster()).getMap());
+            ClusterReport report = ClusterReport.of(
+                    workers.any(pods, client -> client.admin().cluster()).getMap());
             return new ObservedCluster(pods, Optional.of(report), "", rollout, specFails);
         } catch (TrivetException | IllegalStateException | IllegalArgumentException silence) {
             return new ObservedCluster(pods, Optional.empty(), silence.getMessage(), rollout, specFails);

@@ -83,7 +83,9 @@ public final class BatchEndpoint implements Endpoint {
                                 caller,
                                 items.size(),
                                 // Renewals must not wait in a queue.
-                                items.stream().filter(item -> !renewal && !item.isRead()).map(ParsedOperation::key),
+                                items.stream()
+                                        .filter(item -> !renewal && !item.isRead())
+                                        .map(ParsedOperation::key),
                                 Math.max(1, deadline.millisLeft()),
                                 () -> new Execution(service, homes, caller, audit, items, deadline, ticket).start()));
     }

@@ -78,15 +78,20 @@ public final class ClusterEndpoints {
         ClusterVerdict verdict = ClusterVerdict.of(Map.of(
                 "partitions", map.partitions().size(),
                 "replicas", map.replicationFactor(),
-                "progress", Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
-                "nodes", cluster.nodes().stream().map(node -> toJson(node, cluster).getMap()).toList()));
+                "progress",
+                        Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
+                "nodes",
+                        cluster.nodes().stream()
+                                .map(node -> toJson(node, cluster).getMap())
+                                .toList()));
         List<JsonObject> findings = verdict.findings().stream()
                 .map(finding -> JsonObject.of("node", finding.node(), "kind", finding.kind())
                         .put("needs_operator", finding.needsOperator())
                         .put("summary", finding.summary())
                         .put("detail", finding.detail()))
                 .toList();
-        return JsonObject.of("health", verdict.health(), "under_replicated", verdict.underReplicated(), "findings", findings);
+        return JsonObject.of(
+                "health", verdict.health(), "under_replicated", verdict.underReplicated(), "findings", findings);
     }
 
     public ApiResponse workers() {

@@ -52,7 +52,8 @@ public final class PrefixEndpoints {
         boolean withHistories = ListParameters.flag(request.query(), "histories");
         Walk walk = new Walk(request, withHistories ? span.andDeletedKeys() : span, Long.MAX_VALUE);
         return walk.run(() -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> {
-            walk.bytes += item.historyBytes() + (item.isDeleted() ? 0 : item.key().length() + item.size());
+            walk.bytes +=
+                    item.historyBytes() + (item.isDeleted() ? 0 : item.key().length() + item.size());
             return Future.succeededFuture(!item.isDeleted());
         });
     }

@@ -75,14 +75,15 @@ public final class TransactionEndpoint implements Endpoint {
         return parser.parse(request.body(), body -> TransactionParser.parse(body, maxValueBytes))
                 .map(parsed -> authorize(parsed, caller, idempotencyKey, deadline))
                 .compose(transaction -> service.calls()
-                        .withWrites(caller, transaction.weight(), writtenKeys(transaction), deadline - nowMillis(), () -> {
-                            long millisLeft = Math.max(1, deadline - nowMillis());
-                            return run(
-                                    transaction.withLimits(maxValueBytes, transaction.stored(), millisLeft),
-                                    caller,
-                                    audit,
-                                    ticket);
-                        }));
+                        .withWrites(
+                                caller, transaction.weight(), writtenKeys(transaction), deadline - nowMillis(), () -> {
+                                    long millisLeft = Math.max(1, deadline - nowMillis());
+                                    return run(
+                                            transaction.withLimits(maxValueBytes, transaction.stored(), millisLeft),
+                                            caller,
+                                            audit,
+                                            ticket);
+                                }));
     }
 
     private static Stream<Bytes> writtenKeys(TransactionRequest transaction) {

@@ -59,7 +59,8 @@ public final class ScrubCommand extends ClientCommand {
                     CliFailure.NOT_READY,
                     "Some keys are in doubt. Start the workers that are down."
                             + " If none can return, run 'trivet scrub --resolve'.");
-        } else if (!unrepairable.isEmpty() || !ClusterVerdict.of(cluster.getMap()).damagedWorkers().isEmpty()) {
+        } else if (!unrepairable.isEmpty()
+                || !ClusterVerdict.of(cluster.getMap()).damagedWorkers().isEmpty()) {
             throw new CliFailure(CliFailure.NOT_READY, "Some damage remains. Run the command that the result names.");
         } else if (!unchecked.isEmpty()) {
             throw new CliFailure(

@@ -52,7 +52,8 @@ public final class StatusCommands {
         private void print(ClusterStatus cluster, ClusterVerdict verdict) {
             Partitions partitions = cluster.partitions();
             int unavailable = partitions.unavailable();
-            boolean repaired = verdict.isHealthy() && verdict.findings().stream().anyMatch(Finding::isDamage);
+            boolean repaired =
+                    verdict.isHealthy() && verdict.findings().stream().anyMatch(Finding::isDamage);
             AlignedTable table = new AlignedTable()
                     .row("Data", verdict.health().toUpperCase(Locale.ROOT) + (repaired ? " after repairs" : ""))
                     .row("Workers", countWorkers(cluster))
@@ -79,7 +80,9 @@ public final class StatusCommands {
                     table.row("Node " + finding.node(), finding.summary());
                 }
             }
-            if (!verdict.isHealthy() || !notServing.isEmpty() || !verdict.findings().isEmpty()) {
+            if (!verdict.isHealthy()
+                    || !notServing.isEmpty()
+                    || !verdict.findings().isEmpty()) {
                 table.row("Next step", "'trivet doctor' names the cause");
             }
             table.print(streams);
@@ -95,7 +98,9 @@ public final class StatusCommands {
         }
 
         private static String label(NodeState state) {
-            return state == NodeState.NO_DATABASE ? "without a database" : state.name().toLowerCase(Locale.ROOT);
+            return state == NodeState.NO_DATABASE
+                    ? "without a database"
+                    : state.name().toLowerCase(Locale.ROOT);
         }
 
         private static String describe(Node node, ClusterStatus cluster) {

@@ -22,7 +22,8 @@ public record EvictionPolicy(Optional<String> objection, boolean unreadyMayGo) {
         if (unready > 0) {
             return new EvictionPolicy(Optional.of("a worker is not ready"), unready == 1);
         }
-        String objection = report.verdict().damagedWorkers().isEmpty() ? "replicas are missing" : "a replica is damaged";
+        String objection =
+                report.verdict().damagedWorkers().isEmpty() ? "replicas are missing" : "a replica is damaged";
         return new EvictionPolicy(report.verdict().isHealthy() ? Optional.empty() : Optional.of(objection), false);
     }
 }

@@ -199,7 +199,10 @@ final class StepPlannerTest {
                         "status", worker.healthy() ? "UP" : "DOWN",
                         "replicas", worker.replicas(),
                         "map_voter", worker.mapVoter(),
-                        "damage", Map.of("unrepairable_rows", worker.name().endsWith("-" + facts.get("damaged")) ? 1 : 0)))
+                        "damage",
+                                Map.of(
+                                        "unrepairable_rows",
+                                        worker.name().endsWith("-" + facts.get("damaged")) ? 1 : 0)))
                 .toList();
         Map<String, Integer> progress = Map.of("under_replicated", facts.containsKey("missing") ? 1 : 0);
         return ClusterVerdict.of(Map.of("progress", progress, "nodes", nodes));
