@@ -8,6 +8,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.history.HistoryRules;
+import io.trivet.core.history.VersionList;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
@@ -89,7 +90,7 @@ public final class ClusterCalls {
             caller.turn().weigh(operations);
             return Future.succeededFuture().compose(now -> rest.get());
         }
-        return inBulk(caller, operations, timeoutMillis, rest);
+        return inBulk(caller, operations, 0, timeoutMillis, rest);
     }
 
     /** A history can be as large as the largest small value, so two writes with a history make a request heavy. */
@@ -98,14 +99,17 @@ public final class ClusterCalls {
         if (operations > 1) {
             refreshHistoryRules();
         }
-        return writtenKeys.filter(this::hasHistory).count() > 1
-                ? inBulk(caller, operations, timeoutMillis, rest)
+        // A larger batch runs only some of its writes at a time.
+        long histories = Math.min(writtenKeys.filter(this::hasHistory).count(), MAX_LIGHT_OPERATIONS);
+        return histories > 1
+                ? inBulk(caller, operations, histories * VersionList.MAX_BYTES, timeoutMillis, rest)
                 : withOperations(caller, operations, timeoutMillis, rest);
     }
 
-    private <T> Future<T> inBulk(Caller caller, int operations, long timeoutMillis, Supplier<Future<T>> rest) {
+    private <T> Future<T> inBulk(Caller caller, int operations, long bytes, long timeoutMillis, Supplier<Future<T>> rest) {
         caller.turn().leave();
-        Work work = new Work(Work.Kind.ORDINARY, operations, 0, (long) operations * ResultJson.BYTES_PER_OPERATION);
+        long heldBytes = (long) operations * ResultJson.BYTES_PER_OPERATION;
+        Work work = new Work(Work.Kind.ORDINARY, operations, bytes, heldBytes);
         return inTurn(queues.bulk, caller, work, timeoutMillis, rest);
     }
 
