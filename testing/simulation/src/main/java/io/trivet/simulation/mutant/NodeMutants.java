@@ -19,7 +19,7 @@ final class NodeMutants {
                     in("PreferredLeaderRestorer").remove("&& !nodes.isCatchingUp(worker)")),
             Mutant.of(
                     "a worker gets its partitions back before its rows are settled",
-                    in("AntiEntropy").remove("hasRepairedMany = true;")),
+                    in("LaggingReplicas").remove("hasRepairedMany = true;")),
             Mutant.of(
                     "a controller stops maintaining the map after a failed change",
                     in("ClusterMapManager")

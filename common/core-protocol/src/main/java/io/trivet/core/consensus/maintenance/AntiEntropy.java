@@ -20,22 +20,13 @@ import java.util.function.IntFunction;
 final class AntiEntropy {
     private static final ConsensusException ROWS_IN_DOUBT = new ConsensusException("some rows are in doubt");
 
-    /** A healthy replica misses a few writes too, when it answers late. */
-    private static final int MANY_REPAIRS = 100;
-
-    /** The first round may get an outdated position, the second gets a current one, and the third settles it. */
-    private static final int ROUNDS_TO_SETTLE = 3;
-
     private final Leadership leadership;
     private final KeyCache cache;
     private final MissedWrites missedWrites;
     private final IntFunction<KeyRepair> repairs;
     private final ScanThrottle throttle;
+    private final LaggingReplicas lagging;
     private Ballot lastCompletedUnder = Ballot.NONE;
-    private WorkerSet behind = WorkerSet.empty();
-    private int repairedKeys;
-    private boolean hasRepairedMany;
-    private long settledAtMillis = Long.MIN_VALUE;
 
     AntiEntropy(
             Leadership leadership,
@@ -48,6 +39,7 @@ final class AntiEntropy {
         this.missedWrites = missedWrites;
         this.repairs = repairs;
         this.throttle = throttle;
+        this.lagging = new LaggingReplicas(leadership);
     }
 
     /**
@@ -60,13 +52,13 @@ final class AntiEntropy {
         WorkerSet replicas = leadership.proposer().replicas();
         // A write that started under an earlier config may have recorded a replica that is now removed.
         missedWrites.retainReplicas(replicas);
-        List<Integer> lagging = replicas.stream()
-                .filter(worker -> missedWrites.hasKeys(worker) || needsComparison(worker) || behind.contains(worker))
+        List<Integer> due = replicas.stream()
+                .filter(worker -> missedWrites.hasKeys(worker) || needsComparison(worker) || lagging.contains(worker))
                 .boxed()
                 .toList();
         List<Integer> failed = new ArrayList<>();
         return FutureSequence.forEach(
-                        lagging,
+                        due,
                         worker -> catchUp(worker).otherwise(cause -> {
                             leadership.reportIfBug(cause);
                             failed.add(worker);
@@ -83,35 +75,28 @@ final class AntiEntropy {
 
     /** Returns the other replicas that were unavailable or lacked many rows, and have not caught up since. */
     WorkerSet behind() {
-        WorkerSet removed = behind.minus(leadership.proposer().replicas());
-        return behind.minus(removed).without(leadership.env().self());
+        return lagging.followers();
     }
 
     /** Probes first, so that an unavailable replica does not occupy the {@link ScanThrottle}. */
     private Future<Void> catchUp(int worker) {
         KeyRepair repair = repairs.apply(worker);
-        repairedKeys = 0;
+        lagging.onRepairStarted();
         return repair.probe()
-                .onFailure(cause -> behind = repair.proposer().hasEnded() ? behind : behind.with(worker))
+                .onFailure(cause -> {
+                    if (!repair.proposer().hasEnded()) {
+                        lagging.onUnavailable(worker);
+                    }
+                })
                 .compose(available -> repairRecordedKeys(repair, worker))
                 .compose(done -> compareIfNeeded(repair, worker))
-                .onSuccess(done -> onRepaired(worker))
+                .onSuccess(done -> {
+                    if (!needsComparison(worker)) {
+                        lagging.onRepairFinished(worker);
+                    }
+                })
                 .compose(done ->
                         repair.hasLeftRowsInDoubt() ? Future.failedFuture(ROWS_IN_DOUBT) : Future.succeededFuture());
-    }
-
-    /** A replica stays behind while many new rows settle, because it would have to verify them all as a leader. */
-    private void onRepaired(int worker) {
-        if (needsComparison(worker) || !behind.contains(worker)) {
-            return;
-        }
-        if (hasRepairedMany) {
-            hasRepairedMany = false;
-            long roundMillis = leadership.settings().times().maintenance().settleMillis();
-            settledAtMillis = leadership.nowMillis() + ROUNDS_TO_SETTLE * roundMillis;
-        } else if (leadership.nowMillis() >= settledAtMillis) {
-            behind = behind.without(worker);
-        }
     }
 
     private Future<Void> repairRecordedKeys(KeyRepair repair, int worker) {
@@ -123,10 +108,7 @@ final class AntiEntropy {
     }
 
     private Future<Void> repairKey(KeyRepair repair, int worker, Bytes key) {
-        if (++repairedKeys == MANY_REPAIRS) {
-            hasRepairedMany = true;
-            behind = behind.with(worker);
-        }
+        lagging.countRepairedKey(worker);
         return repair.repairOrPostpone(key);
     }
 
