@@ -193,7 +193,7 @@ public record WorkerSettings(
                         times.hedgeMillis(),
                         times.prepareTimeoutMillis(),
                         times.quorumTimeoutMillis(),
-                        times.probeTimeoutMillis(),
+                        times.quickResponseMillis(),
                         times.maintenance(),
                         new ConsensusSettings.Retention(
                                 retention.retryHorizonMillis(),

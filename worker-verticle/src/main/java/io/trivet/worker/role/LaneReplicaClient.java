@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaLatency;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.TimeLimits;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
@@ -22,18 +23,13 @@ import java.util.Optional;
 
 /** Sends a lane's requests to replicas: by RPC to other workers, and directly to the lane's own replicas. */
 final class LaneReplicaClient implements ReplicaClient {
-    /** The minimum time before a request that may carry a large value is resent to the same worker. */
-    private static final long LARGE_RESEND_MILLIS = 1_000;
-
     /** Limits how long a lost request with a large row occupies memory. */
     private static final long LARGE_TIMEOUT_MILLIS = 5_000;
-
-    /** Half of the time that a leader has to answer a probe. */
-    private static final long PROBE_RESEND_MILLIS = 50;
 
     private final AddressLookup directory;
     private final Scheduler scheduler;
     private final ReplicaLatency latency;
+    private final TimeLimits timeLimits = new TimeLimits(ConsensusSettings.Times.DEFAULT, this);
     private final Map<Sent, Long> unanswered = new HashMap<>();
     private final long timeoutMillis;
     private Optional<RpcEndpoint> endpoint = Optional.empty();
@@ -101,7 +97,7 @@ final class LaneReplicaClient implements ReplicaClient {
             return sendTwice(worker, call);
         }
         boolean mayBeLarge = request instanceof ReplicaRequest.Read || call.heapBytes() > KeyState.Content.LARGE_BYTES;
-        long resendMillis = Math.max(adaptiveTimeoutMillis(), mayBeLarge ? LARGE_RESEND_MILLIS : 0);
+        long resendMillis = timeLimits.inFlightMillis(mayBeLarge);
         return resendMillis > ConsensusSettings.Times.DEFAULT.resendMillis()
                 ? sendUnlessPending(worker, call, resendMillis)
                 : sendOnce(worker, call);
@@ -125,7 +121,7 @@ final class LaneReplicaClient implements ReplicaClient {
     private Future<ReplicaResponse> sendTwice(int worker, RpcRequest.ToReplica call) {
         Promise<ReplicaResponse> answer = Promise.promise();
         sendOnce(worker, call).onSuccess(answer::tryComplete);
-        scheduler.schedule(Math.max(PROBE_RESEND_MILLIS, adaptiveTimeoutMillis() / 2), () -> {
+        scheduler.schedule(timeLimits.probeResendMillis(), () -> {
             if (!answer.future().isComplete()) {
                 sendOnce(worker, call).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
             }

@@ -96,11 +96,11 @@ final class LaneSnapshots {
         if (holds.putIfAbsent(id, Promise.promise()) == null && holdWeight < MAX_HOLD_WEIGHT) {
             holdWeight++;
         }
-        long millisLeft = holdStart + env.withDistance(MAX_HOLD_MILLIS) - scheduler.nowMillis();
+        long millisLeft = holdStart + env.timeLimits().withDistance(MAX_HOLD_MILLIS) - scheduler.nowMillis();
         if (millisLeft > 0) {
             holdTimer.cancel();
             holdTimer = scheduler.schedule(
-                    Math.min(millisLeft, 2 * env.probeTimeoutMillis()),
+                    Math.min(millisLeft, env.timeLimits().snapshotHoldMillis()),
                     () -> List.copyOf(holds.keySet()).forEach(this::release));
         }
     }
@@ -209,7 +209,9 @@ final class LaneSnapshots {
         private boolean mustWait(Operation operation) {
             // A reader must not cost an owner its lock or key (N7).
             boolean renews = operation.action() instanceof Action.OnLock || operation.action() instanceof Action.Touch;
-            if (renews && scheduler.nowMillis() - holdStart >= envOf(group).withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
+            if (renews
+                    && scheduler.nowMillis() - holdStart
+                            >= envOf(group).timeLimits().withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
                 return false;
             }
             return operation.action() instanceof TransactionStep.WriteIntent claim
@@ -223,7 +225,7 @@ final class LaneSnapshots {
         @Override
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();
-            long millis = envOf(group).blockedMillis();
+            long millis = envOf(group).timeLimits().blockedMillis();
             return currentHold()
                     .filter(any -> next.state().intent().isEmpty())
                     .filter(any -> knownRow(key)

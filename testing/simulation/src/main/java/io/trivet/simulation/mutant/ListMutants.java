@@ -63,7 +63,7 @@ final class ListMutants {
             Mutant.of(
                     "N8: an expiry waits for the whole hold",
                     Scenario.EXPIRY_DURING_HOLD,
-                    in("LaneSnapshots").replace("envOf(group).blockedMillis()", "MAX_HOLD_MILLIS")),
+                    in("LaneSnapshots").replace("envOf(group).timeLimits().blockedMillis()", "MAX_HOLD_MILLIS")),
             Mutant.of(
                     "N9: the estimate of a snapshot's size waits for intents",
                     Scenario.ESTIMATE_DURING_INTENT,

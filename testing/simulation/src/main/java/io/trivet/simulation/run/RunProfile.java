@@ -210,7 +210,7 @@ public record RunProfile(
                 old.hedgeMillis(),
                 old.prepareTimeoutMillis(),
                 old.quorumTimeoutMillis(),
-                old.probeTimeoutMillis(),
+                old.quickResponseMillis(),
                 rare,
                 old.retention());
         return new RunProfile(kind, shape, network, faults, load, new ConsensusSettings(times, settings.limits()));

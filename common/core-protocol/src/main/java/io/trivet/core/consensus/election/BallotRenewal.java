@@ -30,7 +30,7 @@ final class BallotRenewal {
         }
         Promise<Void> idle = Promise.promise();
         leadership.pause(idle::tryComplete);
-        leadership.env().scheduler().schedule(leadership.env().prepareTimeoutMillis(), () -> {
+        leadership.env().scheduler().schedule(leadership.timeLimits().electionMillis(), () -> {
             if (idle.tryFail("running operations did not finish in time")) {
                 leadership.resume();
             }

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.RowDamage;
+import io.trivet.core.consensus.protocol.TimeLimits;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PurgeWatermark;
@@ -154,7 +155,7 @@ public final class Leadership {
             end("transferred to worker " + to, to);
             transferred.tryComplete();
         });
-        env.scheduler().schedule(env.prepareTimeoutMillis(), () -> {
+        env.scheduler().schedule(timeLimits().electionMillis(), () -> {
             resume();
             transferred.tryFail("running operations did not finish in time");
         });
@@ -289,6 +290,10 @@ public final class Leadership {
 
     public ConsensusSettings settings() {
         return env.settings();
+    }
+
+    public TimeLimits timeLimits() {
+        return proposer.timeLimits();
     }
 
     public long nowMillis() {

@@ -4,6 +4,7 @@ import io.trivet.core.consensus.protocol.QuorumSpace;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.TimeLimits;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
@@ -29,6 +30,7 @@ public final class Proposer {
             new ConsensusException("the replica refused the request, or the ballot is no longer in use");
 
     private final ReplicaEnvironment env;
+    private final TimeLimits timeLimits;
     private final int partition;
     private final PartitionConfig config;
     private final Ballot ballot;
@@ -41,6 +43,7 @@ public final class Proposer {
 
     Proposer(ReplicaEnvironment env, int partition, PartitionConfig config, Ballot ballot, Consumer<Ballot> onRefused) {
         this.env = env;
+        this.timeLimits = env.timeLimits();
         this.partition = partition;
         this.config = config;
         this.ballot = ballot;
@@ -66,7 +69,7 @@ public final class Proposer {
     }
 
     private Future<Void> collectPromises(WorkerSet targets, Map<Integer, Ballot> previous, BooleanSupplier isEnough) {
-        long timeoutMillis = env.prepareTimeoutMillis();
+        long timeoutMillis = timeLimits.electionMillis();
         return RetryingRequest.send(this, targets, prepareRequest(), timeoutMillis, (worker, response) -> {
             previous.put(worker, ((ReplicaResponse.Promised) response).previous());
             return isEnough.getAsBoolean();
@@ -212,6 +215,10 @@ public final class Proposer {
 
     public Ballot ballot() {
         return ballot;
+    }
+
+    public TimeLimits timeLimits() {
+        return timeLimits;
     }
 
     public ReplicaEnvironment env() {

@@ -219,7 +219,7 @@ public final class ReadConfirmationBatcher {
             answered.tryComplete();
             if (!allVotesDone()) {
                 selector.markSlow(askedFirst.minus(responded));
-                long resendMillis = env.withDistance(times().resendMillis());
+                long resendMillis = env.timeLimits().withDistance(times().resendMillis());
                 delayMillis = Math.min(Math.max(2 * delayMillis, resendMillis), times().maxResendMillis());
                 sendAll(byAddress(Vote::missing));
             }

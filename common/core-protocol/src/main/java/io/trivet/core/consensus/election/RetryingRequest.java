@@ -55,14 +55,14 @@ public final class RetryingRequest {
 
     public static Future<Void> send(
             Proposer proposer, WorkerSet targets, ReplicaRequest request, long timeoutMillis, Listener listener) {
-        long delayMillis = proposer.env().resendMillis(targets);
+        long delayMillis = proposer.timeLimits().firstResendMillis(targets);
         return new RetryingRequest(proposer, targets, targets, request, timeoutMillis, listener, delayMillis).start();
     }
 
     /** Asks the {@code first} replicas, and all others only with the resends. */
     public static Future<Void> sendInTurn(
             Proposer proposer, WorkerSet first, ReplicaRequest request, long timeoutMillis, Listener listener) {
-        long delayMillis = proposer.env().resendMillis(first);
+        long delayMillis = proposer.timeLimits().firstResendMillis(first);
         return new RetryingRequest(proposer, first, proposer.replicas(), request, timeoutMillis, listener, delayMillis)
                 .start();
     }
@@ -72,8 +72,7 @@ public final class RetryingRequest {
             Proposer proposer, WorkerSet first, WorkerSet targets, ReplicaRequest request, Listener listener) {
         ReplicaEnvironment env = proposer.env();
         long timeoutMillis = env.settings().times().quorumTimeoutMillis();
-        long delayMillis = env.withDistance(
-                Math.max(env.settings().times().hedgeMillis(), env.client().adaptiveTimeoutMillis()));
+        long delayMillis = proposer.timeLimits().hedgeMillis();
         return new RetryingRequest(proposer, first, targets, request, timeoutMillis, listener, delayMillis).start();
     }
 
@@ -125,7 +124,10 @@ public final class RetryingRequest {
                 selection,
                 settings.limits().pageSize());
         return sendBulkToOne(
-                        proposer, proposer.env().self(), request, proposer.env().prepareTimeoutMillis())
+                        proposer,
+                        proposer.env().self(),
+                        request,
+                        proposer.timeLimits().backgroundMillis())
                 .map(ReplicaResponse.KeyPage.class::cast);
     }
 
@@ -162,7 +164,7 @@ public final class RetryingRequest {
         } else if (proposer.env().scheduler().nowMillis() >= deadlineMillis) {
             done.tryFail(TIMED_OUT);
         } else {
-            delayMillis = Math.min(2 * delayMillis, times().maxResendMillis());
+            delayMillis = proposer.timeLimits().nextResendMillis(delayMillis);
             asked = targets;
             sendToMissing();
         }
@@ -180,10 +182,6 @@ public final class RetryingRequest {
             timer.cancel();
             done.tryFail(TIMED_OUT);
         }
-    }
-
-    private ConsensusSettings.Times times() {
-        return proposer.env().settings().times();
     }
 
     private boolean isDone() {

@@ -52,7 +52,7 @@ final class AcceptRound {
         settlingRound = sent.unsettled().onWriteStarted();
         sent.observers().onSent(queue.key(), row);
         sendToMissing(
-                leadership.env().resendMillis(proposer.replicas()),
+                leadership.timeLimits().firstResendMillis(proposer.replicas()),
                 leadership.nowMillis() + leadership.settings().times().quorumTimeoutMillis());
         return chosen.future();
     }
@@ -78,8 +78,7 @@ final class AcceptRound {
         } else if (leadership.nowMillis() >= deadlineMillis) {
             leadership.resign("no quorum stored a write in time");
         } else {
-            sendToMissing(
-                    Math.min(2 * delayMillis, leadership.settings().times().maxResendMillis()), deadlineMillis);
+            sendToMissing(leadership.timeLimits().nextResendMillis(delayMillis), deadlineMillis);
         }
     }
 

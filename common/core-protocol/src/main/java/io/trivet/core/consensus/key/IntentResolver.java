@@ -64,7 +64,8 @@ public final class IntentResolver {
         if (blocking != null) {
             boolean mayDeadlock = holdsIntents && !operation.id().isAbove(blocking.intent.transaction());
             // Most intents end by themselves within the shorter time, and an abort would waste their work.
-            blocking.abortAtAge(mayDeadlock ? leadership.env().blockedMillis() : blocking.intent.patienceMillis());
+            blocking.abortAtAge(
+                    mayDeadlock ? leadership.timeLimits().blockedMillis() : blocking.intent.patienceMillis());
         }
     }
 
@@ -87,7 +88,7 @@ public final class IntentResolver {
                 return;
             }
             // An intent that blocks nothing only takes memory, so a slow transaction gets more time.
-            abortAtAge(intent.patienceMillis() + leadership.env().prepareTimeoutMillis());
+            abortAtAge(intent.patienceMillis() + leadership.timeLimits().backgroundMillis());
         }
 
         /** Only ever brings the abort forward. */

@@ -121,7 +121,7 @@ final class KeyLearner {
         return ask(
                         vote,
                         remaining,
-                        leadership.env().probeTimeoutMillis(),
+                        leadership.timeLimits().repairMillis(),
                         () -> vote.answered().containsAll(remaining))
                 .transform(answeredOrLate -> loadWatermark(vote));
     }

@@ -155,7 +155,7 @@ public final class KeyQueue {
         context.intents().onBlocked(operation);
         if (!rejectionScheduled) {
             rejectionScheduled = true;
-            leadership.env().scheduler().schedule(leadership.env().blockedMillis(), () -> {
+            leadership.env().scheduler().schedule(leadership.timeLimits().blockedMillis(), () -> {
                 rejectionScheduled = false;
                 waiting.takeAll(other -> !IntentApplier.endsIntent(other))
                         .forEach(pending -> pending.respond(Rejected.BLOCKED));

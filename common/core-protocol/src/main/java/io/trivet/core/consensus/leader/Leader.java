@@ -74,7 +74,10 @@ public final class Leader {
         }
         return Future.any(
                         hold.get(),
-                        leadership.env().scheduler().delay(leadership.env().blockedMillis()))
+                        leadership
+                                .env()
+                                .scheduler()
+                                .delay(leadership.timeLimits().blockedMillis()))
                 .map(new OperationResponse(Rejected.BLOCKED, 0));
     }
 

@@ -169,7 +169,7 @@ final class ExpirySweep {
     private Future<Void> probeAllReplicas() {
         if (replicaProbe.isEmpty()) {
             Proposer proposer = leadership.proposer();
-            long timeoutMillis = leadership.env().prepareTimeoutMillis();
+            long timeoutMillis = leadership.timeLimits().backgroundMillis();
             replicaProbe = Optional.of(RetryingRequest.sendUntil(
                     proposer,
                     proposer.replicas(),

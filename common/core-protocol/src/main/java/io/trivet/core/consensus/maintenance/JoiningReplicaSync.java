@@ -75,7 +75,7 @@ final class JoiningReplicaSync {
         if (missing.isEmpty()) {
             return Future.succeededFuture();
         }
-        long timeoutMillis = leadership.env().prepareTimeoutMillis();
+        long timeoutMillis = leadership.timeLimits().electionMillis();
         return RetryingRequest.send(
                 proposer,
                 missing,

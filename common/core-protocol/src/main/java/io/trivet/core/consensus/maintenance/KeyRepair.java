@@ -49,7 +49,7 @@ final class KeyRepair {
         }
         ReplicaRequest confirm = proposer.confirmRequest();
         return RetryingRequest.sendToOne(
-                        proposer, worker, confirm, leadership.env().prepareTimeoutMillis())
+                        proposer, worker, confirm, leadership.timeLimits().backgroundMillis())
                 .mapEmpty();
     }
 
@@ -170,9 +170,8 @@ final class KeyRepair {
                 .map(response -> ((ReplicaResponse.Accepted) response).stored().get(0));
     }
 
-    /** The timeout is short, because the key's writes wait meanwhile. */
     private Future<ReplicaResponse> send(int replica, ReplicaRequest request) {
         return RetryingRequest.sendToOne(
-                proposer, replica, request, leadership.env().probeTimeoutMillis());
+                proposer, replica, request, leadership.timeLimits().repairMillis());
     }
 }

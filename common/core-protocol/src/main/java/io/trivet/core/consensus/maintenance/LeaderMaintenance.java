@@ -97,7 +97,8 @@ public final class LeaderMaintenance {
         // Lists wait for a verification, so a failed one is repeated soon.
         boolean verifies = !leadership.isVerified() && leadership.env().hasAcceptor();
         long intervalMillis = leadership.env().jittered(settings().intervalMillis());
-        long retryMillis = verifies ? Math.min(intervalMillis, leadership.env().probeTimeoutMillis()) : intervalMillis;
+        long retryMillis =
+                verifies ? Math.min(intervalMillis, leadership.timeLimits().verificationMillis()) : intervalMillis;
         // A failure needs no handling, because the next pass repeats the work.
         runMostUrgentTask().onFailure(leadership::reportIfBug).onComplete(result -> {
             running = false;

@@ -121,7 +121,7 @@ final class ReplicaComparison {
             return throttle.submit(proposer::hasEnded, scan).map(responses);
         }
         Promise<Void> page = Promise.promise();
-        failIfAReplicaIsSilent(page, leadership.env().probeTimeoutMillis());
+        failIfAReplicaIsSilent(page, leadership.timeLimits().verificationMillis());
         throttle.submitUrgent(() -> proposer.hasEnded() || page.future().failed(), type, () -> {
                     scan.get().onSuccess(page::tryComplete).onFailure(page::tryFail);
                     return page.future();
@@ -132,11 +132,10 @@ final class ReplicaComparison {
 
     /** A page may take long. But if its replica has failed, the verification must start again with another quorum. */
     private void failIfAReplicaIsSilent(Promise<Void> page, long afterMillis) {
-        long nextMillis =
-                Math.min(2 * afterMillis, leadership.settings().times().maxResendMillis());
+        long nextMillis = leadership.timeLimits().nextResendMillis(afterMillis);
         Scheduler.Cancellable timer = leadership.env().scheduler().schedule(afterMillis, () -> {
             // A long verification is worth a longer wait, because it would start again at its first key.
-            long timeoutMillis = 2 * leadership.env().probeTimeoutMillis() + scanMillis;
+            long timeoutMillis = 2 * leadership.timeLimits().verificationMillis() + scanMillis;
             RetryingRequest.sendUntil(proposer, workers, proposer.confirmRequest(), timeoutMillis, workers::equals)
                     .onSuccess(alive -> failIfAReplicaIsSilent(page, nextMillis))
                     .onFailure(page::tryFail);

@@ -56,7 +56,7 @@ final class SettledRowMarker {
     private Future<Long> settle(Proposer proposer, int worker, long position) {
         ReplicaRequest request = new ReplicaRequest.Settle(proposer.partition(), proposer.ballot(), position);
         return RetryingRequest.sendBulkToOne(
-                        proposer, worker, request, leadership.env().prepareTimeoutMillis())
+                        proposer, worker, request, leadership.timeLimits().backgroundMillis())
                 .map(response -> ((ReplicaResponse.Position) response).position());
     }
 }

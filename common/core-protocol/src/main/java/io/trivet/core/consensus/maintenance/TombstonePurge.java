@@ -122,7 +122,7 @@ final class TombstonePurge {
     private Future<Void> readAllReplicas(boolean mayPush) {
         Map<Integer, Optional<Row>> responses = new TreeMap<>();
         ReplicaRequest read = proposer.readRequest(queue.key());
-        long timeoutMillis = leadership.env().probeTimeoutMillis();
+        long timeoutMillis = leadership.timeLimits().purgeMillis();
         return RetryingRequest.send(proposer, proposer.replicas(), read, timeoutMillis, (worker, response) -> {
                     // An unreadable row gets the tombstone, like a missing row.
                     responses.put(
@@ -170,7 +170,7 @@ final class TombstonePurge {
     private Future<Void> pushTombstone(WorkerSet workers) {
         ReplicaRequest accept =
                 proposer.acceptRequest(queue.key(), chosenRow.row().orElseThrow());
-        long timeoutMillis = leadership.env().probeTimeoutMillis();
+        long timeoutMillis = leadership.timeLimits().purgeMillis();
         return RetryingRequest.sendUntil(
                 proposer, workers, accept, timeoutMillis, answered -> answered.containsAll(workers));
     }

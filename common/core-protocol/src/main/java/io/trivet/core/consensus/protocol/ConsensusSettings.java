@@ -5,13 +5,13 @@ public record ConsensusSettings(Times times, Limits limits) {
     public static final ConsensusSettings DEFAULT = new ConsensusSettings(Times.DEFAULT, Limits.DEFAULT);
 
     /**
-     * Timeouts and intervals.
+     * Timeouts and intervals. {@link TimeLimits} adapts them to the current load.
      *
      * @param resendMillis the delay before an unanswered request is resent; doubles up to {@code maxResendMillis}
      * @param hedgeMillis how long a read confirmation waits for a minimal quorum before it asks all replicas
      * @param prepareTimeoutMillis how long an election waits for a quorum
      * @param quorumTimeoutMillis a leader resigns if it cannot get a row chosen or learned in this time
-     * @param probeTimeoutMillis how long a failover waits for a first response from the current leader
+     * @param quickResponseMillis how long a healthy replica of an idle cluster may take for a quick request
      */
     public record Times(
             long resendMillis,
@@ -19,7 +19,7 @@ public record ConsensusSettings(Times times, Limits limits) {
             long hedgeMillis,
             long prepareTimeoutMillis,
             long quorumTimeoutMillis,
-            long probeTimeoutMillis,
+            long quickResponseMillis,
             Maintenance maintenance,
             Retention retention) {
         private static final long RESEND_MILLIS = 100;
@@ -27,7 +27,7 @@ public record ConsensusSettings(Times times, Limits limits) {
         private static final long HEDGE_MILLIS = 25;
         private static final long PREPARE_TIMEOUT_MILLIS = 2_000;
         private static final long QUORUM_TIMEOUT_MILLIS = 10_000;
-        private static final long PROBE_TIMEOUT_MILLIS = 100;
+        private static final long QUICK_RESPONSE_MILLIS = 100;
 
         public static final Times DEFAULT = new Times(
                 RESEND_MILLIS,
@@ -35,7 +35,7 @@ public record ConsensusSettings(Times times, Limits limits) {
                 HEDGE_MILLIS,
                 PREPARE_TIMEOUT_MILLIS,
                 QUORUM_TIMEOUT_MILLIS,
-                PROBE_TIMEOUT_MILLIS,
+                QUICK_RESPONSE_MILLIS,
                 Maintenance.DEFAULT,
                 Retention.DEFAULT);
     }

@@ -15,7 +15,7 @@ public interface ReplicaClient {
         return "";
     }
 
-    /** Returns how long a healthy replica may take under the current load. Shorter timeouts are raised to this. */
+    /** Returns how long a healthy replica may take under the current load. Use it through {@link TimeLimits}. */
     default long adaptiveTimeoutMillis() {
         return 0;
     }

@@ -37,29 +37,8 @@ public record ReplicaEnvironment(
         return !WorkerSet.isController(self);
     }
 
-    /** Returns the timeout for a request that a healthy replica answers quickly. */
-    public long probeTimeoutMillis() {
-        return withDistance(Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis()));
-    }
-
-    /** Returns how long an election, or a request of background work, waits for its responses. */
-    public long prepareTimeoutMillis() {
-        return settings.times().prepareTimeoutMillis() + client.adaptiveTimeoutMillis();
-    }
-
-    /** Returns how long an operation waits for an intent. A longer wait would make its gateway start a failover. */
-    public long blockedMillis() {
-        return Math.max(1, Math.max(settings.times().probeTimeoutMillis(), client.adaptiveTimeoutMillis()) / 4);
-    }
-
-    /** Adds the round trip to the most distant worker. */
-    public long withDistance(long millis) {
-        return millis + client.health().roundTrips().longestMillis();
-    }
-
-    /** Returns how long these replicas get to answer before a request is resent. */
-    public long resendMillis(WorkerSet replicas) {
-        return settings.times().resendMillis() + client.health().roundTrips().millisToAll(replicas);
+    public TimeLimits timeLimits() {
+        return new TimeLimits(settings.times(), client);
     }
 
     /** Varies a delay by up to 25%, so that nodes that start together do not stay in lockstep. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Measures how slow the other replicas are at the moment, as seen by one lane. The lane's time limits follow this
+ * Measures how slow the other replicas are at the moment, as seen by one lane. The lane's {@link TimeLimits} follow this
  * estimate. If all responses are slow, replacing leaders or resending requests would only add load.
  */
 public final class ReplicaLatency {

@@ -3,6 +3,7 @@ package io.trivet.core.consensus.replica;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.TimeLimits;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
@@ -14,12 +15,6 @@ import io.vertx.core.Promise;
  * is busy if it has answered the first probe, or still answers other requests of this lane.
  */
 final class LeaderProbe {
-    /** Multiplies the timeout for a leader that is busy. */
-    private static final int BUSY_LEADER_FACTOR = 10;
-
-    /** After a burst of writes, the answer of a distant leader waits until TCP has widened its window. */
-    private static final int BURST_ROUND_TRIPS = 2;
-
     private final ReplicaEnvironment env;
     private final int partition;
     private final int leader;
@@ -37,10 +32,13 @@ final class LeaderProbe {
             return Future.succeededFuture(false);
         }
         Runnable giveUp = () -> stillLeading.tryComplete(false);
+        TimeLimits limits = env.timeLimits();
         SilenceTimer silence = new SilenceTimer(
-                env.scheduler(), this::timeoutMillis, () -> env.client().responsesFrom(leader), giveUp);
-        SilenceTimer proof =
-                new SilenceTimer(env.scheduler(), () -> BUSY_LEADER_FACTOR * timeoutMillis(), () -> 0, giveUp);
+                env.scheduler(),
+                () -> limits.silentLeaderMillis(leader),
+                () -> env.client().responsesFrom(leader),
+                giveUp);
+        SilenceTimer proof = new SilenceTimer(env.scheduler(), () -> limits.busyLeaderMillis(leader), () -> 0, giveUp);
         silence.start();
         proof.start();
         probe(false).onSuccess(leads -> {
@@ -54,11 +52,6 @@ final class LeaderProbe {
             silence.cancel();
             proof.cancel();
         });
-    }
-
-    private long timeoutMillis() {
-        return env.probeTimeoutMillis()
-                + BURST_ROUND_TRIPS * env.client().health().roundTrips().millisTo(leader);
     }
 
     private Future<Boolean> probe(boolean needsQuorum) {

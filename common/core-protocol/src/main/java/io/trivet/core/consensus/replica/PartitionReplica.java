@@ -228,7 +228,8 @@ final class PartitionReplica {
             leader.ifPresent(leading -> leading.leadership().reconfigure(config));
             boolean due = leader.isEmpty() && acceptor.promise().epoch() < config.epoch();
             if (newPreferredLeader == env.self() && due) {
-                long waitMillis = env.withDistance(env.settings().times().probeTimeoutMillis());
+                long waitMillis =
+                        env.timeLimits().withDistance(env.settings().times().quickResponseMillis());
                 env.scheduler().schedule(waitMillis, this::leadIfLeaderless);
             }
         }

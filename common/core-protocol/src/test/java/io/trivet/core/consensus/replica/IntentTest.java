@@ -116,7 +116,7 @@ class IntentTest {
 
         Future<OperationOutcome> read = send(new Operation.Action.Get());
         assertFalse(read.isComplete());
-        cluster.scheduler.advance(leader().leadership().env().blockedMillis());
+        cluster.scheduler.advance(leader().leadership().timeLimits().blockedMillis());
         assertEquals(OperationOutcome.Rejected.BLOCKED, read.result());
 
         cluster.scheduler.advance(PATIENCE_MILLIS);
@@ -177,7 +177,7 @@ class IntentTest {
         assertInstanceOf(Observed.class, claim("small", put("v")));
 
         cluster.scheduler.advance(
-                2 * PATIENCE_MILLIS + leader().leadership().env().prepareTimeoutMillis());
+                2 * PATIENCE_MILLIS + leader().leadership().timeLimits().backgroundMillis());
         assertInstanceOf(Observed.class, claim("more", put(mebibyte)));
     }
 

@@ -159,7 +159,7 @@ class LaneReplicasTest {
         if (answered) {
             cluster.pendingResponses.get(0).complete(new ReplicaResponse.NotLeading());
         }
-        scheduler.advance(TIMES.probeTimeoutMillis());
+        scheduler.advance(TIMES.quickResponseMillis());
         assertFalse(response.result().outcome() instanceof OperationOutcome.Unknown);
         assertEquals(OperationOutcome.Rejected.NO_HINT, rejection(response).leaderHint());
         assertEquals(List.of(), cluster.sent);
@@ -183,7 +183,7 @@ class LaneReplicasTest {
         cluster.othersAreSilent = true;
         Future<OperationResponse> response = cluster.execute("k", 1, new Operation.Action.Get(), true);
         cluster.replicas.get(3).tryToLead(P);
-        scheduler.advance(TIMES.probeTimeoutMillis());
+        scheduler.advance(TIMES.quickResponseMillis());
         assertFalse(cluster.sent.stream().anyMatch(request -> request instanceof ReplicaRequest.Prepare));
         assertEquals(3, rejection(response).leaderHint());
     }
@@ -211,7 +211,7 @@ class LaneReplicasTest {
     @Test
     void aPreferredLeaderLeadsAfterADelay() {
         cluster.open(SELF);
-        scheduler.advance(TIMES.probeTimeoutMillis() - 1);
+        scheduler.advance(TIMES.quickResponseMillis() - 1);
         assertEquals(Map.of(), cluster.replica().leaderBallots());
         scheduler.advance(1);
         assertEquals(1, cluster.replica().leaderBallots().size());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LeaderProbeTest {
     private static final int LEADER = 2;
-    private static final long TIMEOUT_MILLIS = ConsensusSettings.DEFAULT.times().probeTimeoutMillis();
+    private static final long TIMEOUT_MILLIS = ConsensusSettings.DEFAULT.times().quickResponseMillis();
     private static final ReplicaResponse LEADING = new ReplicaResponse.Leading(Ballot.of(1, 1, LEADER));
 
     private final ManualScheduler scheduler = new ManualScheduler();

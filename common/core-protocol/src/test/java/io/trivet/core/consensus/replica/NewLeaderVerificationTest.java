@@ -111,7 +111,7 @@ final class NewLeaderVerificationTest {
     @Test
     void aReplicaThatFreezesDuringTheVerificationsDelaysThemOnlyBriefly() {
         lead(2);
-        scheduler.advance(ConsensusSettings.DEFAULT.times().probeTimeoutMillis() + 20);
+        scheduler.advance(ConsensusSettings.DEFAULT.times().quickResponseMillis() + 20);
         assertTrue(verified.size() > 0 && verified.size() < PARTITIONS, verified::toString);
 
         frozen = 2;
